@@ -9,7 +9,7 @@ const ORDER = {
   lib: [
     'testing',
     within('entry', 'pages', 'cli', 'search', 'manual', 'api'),
-    within('continuity', 'standby', 'restore'),
+    within('continuity', 'standby', 'restore', 'data-migrations'),
     within('health', 'reports', 'support'),
     'health',
     'health/inspection',

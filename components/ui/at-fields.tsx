@@ -2,12 +2,12 @@
 
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useT } from '@/lib/core/i18n/client';
-import { type Text, withSentence } from '@/lib/core/text';
+import { type Remedy, type Text, withSentence } from '@/lib/core/text';
 import { Notice } from './notice';
 import { isTyping, reveal } from './use-problem';
 
 interface Props {
-  error: { code: string; text: Text; remedy?: Text; seen?: string; fields?: Record<string, Text> };
+  error: { code: string; text: Text; remedy?: Remedy; seen?: string; fields?: Record<string, Text> };
   kind: 'error' | 'warning';
   /** The whole error, for when the fields do not say it all. */
   children: ReactNode;

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { useT } from '@/lib/core/i18n/client';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { onUnavailable, unavailableReason } from '@/lib/core/unavailable';
 import { CodeLink } from './code-link';
 import { lazily } from './lazily';
@@ -13,7 +13,7 @@ const AtFields = lazily(async () => ({ default: (await import('./at-fields')).At
 export interface ShownError {
   code: string;
   text: Text;
-  remedy?: Text;
+  remedy?: Remedy;
   seen?: string;
   /** What is wrong with each input, by its path in the request. */
   fields?: Record<string, Text>;

@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors';
 import { zoned } from '@/lib/core/format/zones';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { Freeze } from './calendar';
 
 /** Describes how long a freeze lasts. */
@@ -16,7 +16,7 @@ export function frozenText({ to }: Freeze, zone: string): Text {
   };
 }
 
-export const frozenRemedy: Text = {
+export const frozenRemedy: Remedy = {
   en: 'Choose a start time after the freeze. An administrator can override the freeze by giving a reason.',
   zh: '请选择冻结期之后的开始时间。管理员可以填写原因后强制执行。',
   targets: ['field startAt', 'field overrideReason'],

@@ -2,7 +2,7 @@
 import 'server-only';
 import { isAppError } from '@/lib/core/errors';
 import { hasRole, type RoleName, roleNames } from '@/lib/core/roles';
-import { joinTexts, type Text } from '@/lib/core/text';
+import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import type { Impact } from '@/lib/runs/action';
@@ -67,7 +67,7 @@ const needsRole = (role: RoleName): Text => ({
   zh: `此步骤需要该集群的${roleNames[role].zh}角色，请联系具有该角色的用户。`,
 });
 
-const overrideNow: Text = {
+const overrideNow: Remedy = {
   en: 'Clients are failing, so do not wait for it to end: an administrator can override the freeze by giving a reason.',
   zh: '业务已受影响，不应等待冻结期结束：管理员可以填写原因后强制执行。',
   targets: ['field overrideReason'],

@@ -10,7 +10,7 @@ import { itemToken } from './consent';
 import { asked, type Finding, forbids, isQuestion, unasked } from './finding';
 import { finding } from './make-finding';
 import type { RoleName } from './roles';
-import { joinTexts, type Text } from './text';
+import { joinTexts, type Remedy, type Text } from './text';
 
 const confirmAdvice = (assumption: string): Text => ({
   en: `This check relies on an unconfirmed assumption (${assumption}), so an administrator can also confirm it and continue.`,
@@ -42,7 +42,7 @@ export function forRole(findings: Finding[], role: RoleName | undefined): Findin
 
 export type Waivers = ReadonlySet<CheckName>;
 
-export const waiveAdvice = (check: CheckName): Text => ({
+export const waiveAdvice = (check: CheckName): Remedy => ({
   en: `So that Deck does not ask again on this DolphinDB version, an administrator can waive the check “${check}”.`,
   zh: `如不希望 Deck 在此 DolphinDB 版本上再次询问，管理员可以豁免“${check}”检查。`,
   targets: [`POST /clusters/{clusterId}/waivers check=${check}`],

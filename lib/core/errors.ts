@@ -2,7 +2,7 @@ import type { CannotTell } from './cannot-tell';
 import type { Finding } from './finding';
 import { finding } from './make-finding';
 import { isDiskFull } from './system-errors';
-import { joinTexts, type Text } from './text';
+import { joinTexts, type Remedy, type Text } from './text';
 import { logUnexpected, noteUnexpected } from './unexpected';
 
 /**
@@ -37,7 +37,7 @@ export class AppError extends Error {
   readonly isDeckError = true;
   readonly text: Text;
   readonly detail: ErrorFacts & {
-    remedy?: Text;
+    remedy?: Remedy;
     seen?: string;
     fields?: Record<string, Text>;
     cause?: unknown;
@@ -53,7 +53,7 @@ export class AppError extends Error {
 }
 
 /** Returns an error's message and remedy combined, for displays that show a single text. */
-export function messageAndRemedy({ text, detail: { remedy } }: Pick<AppError, 'text' | 'detail'>): Text {
+export function messageAndRemedy({ text, detail: { remedy } }: Pick<AppError, 'text' | 'detail'>): Remedy {
   return remedy ? joinTexts(text, remedy) : text;
 }
 

@@ -1,5 +1,5 @@
 import type { CheckName } from './cannot-tell';
-import type { Text } from './text';
+import type { Remedy, Text } from './text';
 
 export type Severity = 'error' | 'warning' | 'info';
 
@@ -21,7 +21,7 @@ export interface Finding {
   seen?: string;
   /** Why it matters. */
   why?: Text;
-  remedy?: Text;
+  remedy?: Remedy;
   /** Name of the one-click fix that Deck can apply itself. */
   fix?: string;
   /** How long the bytes or chunks that it counts take to copy, in ms. */

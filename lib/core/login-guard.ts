@@ -1,6 +1,6 @@
 import { untilAborted } from './async/until-aborted';
 import { singleton } from './singleton';
-import type { Text } from './text';
+import type { Remedy } from './text';
 
 export type LoginKind = 'dolphindb' | 'ssh' | 'sudo';
 
@@ -48,7 +48,7 @@ const SHUTDOWN_WAIT_MS = 5000;
 const COUNTED_MS = 15 * 60_000;
 const isRecent = ({ at }: Rejection): boolean => Date.now() - at.getTime() < COUNTED_MS;
 
-export const pausedRemedy: Text = {
+export const pausedRemedy: Remedy = {
   en: 'To avoid locking the account, Deck has stopped using the rejected credential. Enter the valid password or retry the login, on the Hosts page or on the cluster’s Health page. Restoring a backup also restores its passwords.',
   zh: '为避免账户被锁定，Deck 已停止使用该凭据。请在“主机”页或集群的“健康”页输入当前有效的密码或重试。恢复备份后，密码也会回到备份时的状态。',
   targets: ['page connections'],

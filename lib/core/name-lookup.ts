@@ -1,10 +1,10 @@
-import type { Text } from './text';
+import type { Remedy, Text } from './text';
 
 /** Returns whether a system error's code or message stands for a failed name lookup. */
 export const isLookupFailure = (systemError = ''): boolean => /ENOTFOUND|EAI_\w+/.test(systemError);
 
 /** Explains that the machine that runs Deck cannot resolve the name in `site`, which may have a port. */
-export function unresolvedByDeck(site: string): Text & { remedy: Text } {
+export function unresolvedByDeck(site: string): Text & { remedy: Remedy } {
   const name = site.replace(/:\d+$/, '');
   return {
     en: `The machine that runs Deck cannot resolve the name ${name}.`,

@@ -1,5 +1,5 @@
 // The ways in which Deck reads a server's replies, as far as a scratch table can test them (ADR 088).
-import type { Text } from './text';
+import type { Remedy, Text } from './text';
 
 interface Reader {
   title: Text;
@@ -91,7 +91,7 @@ export function reliesOn(words: string[], name: ReaderName): boolean {
 export const sharesWebWorker = (test: ReaderTest | undefined): boolean =>
   failuresIn(test).some(({ reader }) => reader === 'workers');
 
-export const WEB_WORKER_REMEDY: Text = {
+export const WEB_WORKER_REMEDY: Remedy = {
   en: 'Set webWorkerNum=4 on the Config tab and restart the nodes. Then test the readers again.',
   zh: '请在“配置”页设置 webWorkerNum=4 并重启节点，然后重新测试读取项。',
   targets: ['operation configure', 'operation test-readers'],

@@ -1,11 +1,11 @@
 import { NOTE } from './fixed-notes';
-import type { Text } from './text';
+import type { Remedy, Text } from './text';
 
 /** A pattern in the text of a failure, and the setting to change. `$1` stands for the pattern's first group. */
-export type Symptom = [sign: RegExp, advice: Text];
+export type Symptom = [sign: RegExp, advice: Remedy];
 
 /** Returns the advice of the first symptom that matches. It works on text, so stored failures get advice too. */
-export function adviceFor(seen: string, symptoms: Symptom[]): Text | undefined {
+export function adviceFor(seen: string, symptoms: Symptom[]): Remedy | undefined {
   for (const [sign, advice] of symptoms) {
     const found = sign.exec(seen);
     const value = () => found?.[1] ?? '';

@@ -4,8 +4,6 @@ import type { RemedyTarget } from './remedies/target';
 export interface Text {
   en: string;
   zh: string;
-  targets?: RemedyTarget[];
-  otherCluster?: boolean | undefined;
 }
 
 /** A text that says what to do. */

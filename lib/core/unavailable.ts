@@ -1,11 +1,11 @@
 // In the browser: why Deck does not serve requests, if it has said so. Its database may be down, or it is a standby.
 import type { FetchError } from './http/fetch-json';
-import type { Text } from './text';
+import type { Remedy, Text } from './text';
 
 export interface Unavailable {
   code: string;
   text: Text;
-  remedy?: Text;
+  remedy?: Remedy;
 }
 
 let reason: Unavailable | undefined;

@@ -1,5 +1,5 @@
 import { isFuture } from '@/lib/core/clock';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { gapCauses, type Need } from './gap-causes';
 import type { CheckName, CheckState, Gap, Problem } from './problem';
 import type { Area } from './types';
@@ -44,7 +44,7 @@ const LIFETIME = 3;
 
 const never: Text = { en: 'This check has not run yet.', zh: '此项检查尚未执行。' };
 const expired: Text = { en: 'The last result is too old.', zh: '上次的检查结果已过期。' };
-const remedy: Text = {
+const remedy: Remedy = {
   en: 'Fix the cause, if one is named, and select “Check now”.',
   zh: '如已列出原因，请先排除，然后点击“立即检查”。',
   targets: ['POST /clusters/{clusterId}/health/check'],

@@ -1,5 +1,5 @@
 import type { Nature } from '@/lib/alerts/checks/check';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { HostMemory } from '@/lib/monitoring/probes/sightings';
 import type { Answers } from '@/lib/state/answers';
 import type { BackupVerdict } from '@/lib/table-backups/policies/verdict';
@@ -40,7 +40,7 @@ export interface Evidence {
   seen?: string;
   /** When it was observed, in ms since 1970. Absent if the check has never run. */
   at?: number;
-  remedy?: Text;
+  remedy?: Remedy;
   /** The page with the fix for this subject. */
   href: string;
 }

@@ -9,6 +9,7 @@ import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
 import { openQuestions, wordFor } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
+import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { outlookOf } from '@/lib/operations/review/outlook';
@@ -124,7 +125,10 @@ describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
         if (firmnessIn && firmnessIn(kind).severity !== 'error') continue;
         const easy = { accepted: [], routine: true, word: wordFor(found, cluster.name) };
         expect
-          .soft(openQuestions(found, easy, cluster.name), `${kind} with --yes and the name`)
+          .soft(
+            [...found.filter(forbids), ...openQuestions(found, easy, cluster.name)],
+            `${kind} with --yes and the name`,
+          )
           .toContain(found.find((each) => rule.test(each.rule)));
       }
     }

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { Service } from '@/lib/state/answers';
 import type { PlanDryRun } from './view';
@@ -56,7 +56,7 @@ export interface PlanSummary {
   interrupts: Text;
   /** `interrupts` in fewer words, without the nodes that `changes` lists. */
   clients?: Text | undefined;
-  back: Text;
+  back: Remedy;
   impact?: ClientImpact | undefined;
   /** Users' rows are deleted, which matters more than the impact on clients. */
   deletesData?: boolean | undefined;

@@ -1,5 +1,5 @@
 // The answers that follow from a cluster's state. The console, the API and the command line show them.
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { Answer, OperationRequest } from './types';
 
@@ -100,7 +100,7 @@ export type Step = StepAction & {
   /** Short enough for a button. */
   label: Text;
   /** What it achieves, and for a task how to do it. */
-  why: Text;
+  why: Remedy;
   obstacles?: Obstacle[];
 };
 

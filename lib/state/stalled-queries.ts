@@ -1,12 +1,12 @@
 // Nodes that are alive, but return no query.
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { Incident } from './answers';
 import { isServing } from './condition';
 import type { ClusterState, NodeState } from './types';
 import { fewNodes } from './wording';
 
-export const STALL_REMEDY: Text = {
+export const STALL_REMEDY: Remedy = {
   en: 'Open the running jobs, and cancel the queries that occupy the workers. If only a few run, raise webWorkerNum later. Do not restart the node: it would lose its work, and the same queries would return.',
   zh: '请查看运行中的作业，取消占用工作线程的查询；若运行中的查询很少，请事后调大 webWorkerNum。请勿重启节点：重启会丢失其上的工作，而相同的查询还会再来。',
   targets: ['page jobs'],

@@ -1,6 +1,6 @@
 // The one value that describes a cluster's state. Times are in ms since 1970.
 import type { CannotTell } from '@/lib/core/cannot-tell';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { Placement } from '@/lib/core/topology/replicas';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { RunKind, UnfinishedKind } from './operation-table';
@@ -91,7 +91,7 @@ export interface NodeState {
   /** Its service or the controller starts it again without Deck. */
   restartsItself?: boolean;
   /** Why it would not start, or did not at the last attempt. With `mayNeedRebuild`, files are gone that only a person or a rebuild can put back. */
-  startProblem?: { message: Text; remedy?: Text; code?: string; mayNeedRebuild?: true };
+  startProblem?: { message: Text; remedy?: Remedy; code?: string; mayNeedRebuild?: true };
   /** It cannot write to its volumes, redo logs or metadata. */
   cannotStore?: boolean;
   /** Deck cannot check its disk now, which had failed at the last check. */

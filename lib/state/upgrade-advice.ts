@@ -1,7 +1,7 @@
 // An unfinished upgrade blocks most operations, so the usual remedy of an error may be one that Deck refuses.
 import { isUnexpected } from '@/lib/core/errors';
 import { type Page, partsOf, type RemedyTarget } from '@/lib/core/remedies/target';
-import { joinTexts, type Text } from '@/lib/core/text';
+import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { rowOf } from './operation-table';
 
 export type Direction = 'upgrade' | 'rollback';
@@ -79,7 +79,7 @@ const NEVER_BLOCKED = new Set(
   UPGRADE-SCRIPT-UNPROVEN UPGRADE-VARIANT UPGRADE-WRITE`.split(/\s+/),
 );
 
-const rollBack: Text = {
+const rollBack: Remedy = {
   en: 'Roll back on the Maintenance → Upgrade page.',
   zh: '请在“运维 → 升级”页回退。',
   targets: ['operation upgrade-rollback'],
@@ -95,7 +95,7 @@ const lookLater: Text = {
   zh: '继续任务很可能再次失败。回退后，该页会说明再次升级前需要检查的内容。',
 };
 
-const ORDER: Record<Direction, Text> = {
+const ORDER: Record<Direction, Remedy> = {
   upgrade: {
     en: 'The upgrade is unfinished, so start nodes by continuing it. To change settings, plugins, nodes or replicas in Deck, roll back first.',
     zh: '升级尚未完成，请通过继续升级来启动节点。如需在 Deck 中更改配置、插件、节点或副本，请先回退。',
@@ -109,7 +109,7 @@ const ORDER: Record<Direction, Text> = {
 };
 
 /** A remedy may pass through `withOrder` twice: as an outage's, and then as a next step's. */
-type OrderedRemedy = Text & { orderedFor?: Direction };
+type OrderedRemedy = Remedy & { orderedFor?: Direction };
 
 /** Says what must come first, unless the remedy can be followed while an upgrade or its rollback is unfinished. */
 export function withOrder(direction: Direction, remedy: OrderedRemedy, code = ''): OrderedRemedy {
@@ -123,7 +123,7 @@ export function withOrder(direction: Direction, remedy: OrderedRemedy, code = ''
 }
 
 /** Returns the remedy for a failed run of an unfinished upgrade or rollback. */
-export function remedyDuring(direction: Direction, remedy: Text, code = ''): Text {
+export function remedyDuring(direction: Direction, remedy: Remedy, code = ''): Remedy {
   return direction === 'upgrade' && needsRollback(code)
     ? joinTexts(rollBack, NEEDS_CHANGE.has(code) ? changeLater : lookLater)
     : withOrder(direction, remedy, code);

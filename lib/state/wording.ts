@@ -1,4 +1,4 @@
-import { type Text, targetsOf } from '@/lib/core/text';
+import { type Remedy, type Text, targetsOf } from '@/lib/core/text';
 import type { HostState, NodeState } from './types';
 
 const LISTED = 6;
@@ -30,14 +30,14 @@ export const overSsh = <T extends Pick<HostState, 'address' | 'sshAddress'>>(hos
 });
 
 /** For a host that may have been renumbered. */
-export const ifRenumbered: Text = {
+export const ifRenumbered: Remedy = {
   en: 'If the host has a new address, choose “Change ports or addresses…” on the Maintenance → Scaling page instead.',
   zh: '若主机已更换地址，请改为在“运维 → 扩缩容”页选择“修改端口或地址…”。',
   targets: ['operation setup addresses'],
 };
 
 /** Names the SSH addresses that are not those of the hosts' nodes, if there are any. */
-export function ifSshMoved(hosts: readonly HostState[]): Text | undefined {
+export function ifSshMoved(hosts: readonly HostState[]): Remedy | undefined {
   const dialled = hosts.flatMap(({ sshAddress }) => sshAddress ?? []);
   if (dialled.length === 0) return undefined;
   const { en, zh } = names(dialled);
@@ -70,7 +70,7 @@ export const portList = (ports: readonly number[]): string =>
   [...new Set(ports)].sort((a, b) => a - b).join(', ');
 
 /** Joins the sentences that apply. Chinese keeps a space only beside a name or a number. */
-export function sentences(...parts: (Text | false | undefined)[]): Text {
+export function sentences(...parts: (Remedy | false | undefined)[]): Remedy {
   const texts = parts.flatMap((part) => part || []);
   return {
     en: texts.map(({ en }) => (texts.length > 1 && /[^.!?:]$/.test(en) ? `${en}.` : en)).join(' '),

@@ -1,14 +1,14 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { KnownStop } from '@/lib/monitoring/outages/types';
 import type { ShownEntry } from './log-state';
 
 export interface Explanation {
   code: string;
   cause: Text;
-  remedy: Text;
+  remedy: Remedy;
   /** The run that stopped the node. */
   run?: KnownStop['run'];
 }

@@ -2,7 +2,7 @@
 
 import type { Maintenance } from '@/lib/cluster/records/maintenance';
 import type { JobState } from '@/lib/core/scheduler/scheduler';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { ProbeName, ProbeProblem } from '@/lib/monitoring/probes/results';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import type { OpenDraft } from '@/lib/operations/deploy/attempts/public-password';
@@ -99,7 +99,7 @@ export interface Check<Name extends string = string> extends Related<Name> {
   name: Text;
   /** Says when it is raised. */
   explanation: Text;
-  remedy: Text;
+  remedy: Remedy;
   /** Returns a remedy that fits an open alert better. */
   remedyFor?(subject: string, nodes: NodeState[], incident: Incident | undefined): Text | undefined;
   limit?: Limit;

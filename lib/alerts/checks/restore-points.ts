@@ -1,6 +1,6 @@
 import { hostsAheadBy, isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import {
   directoryKey,
   directoryOf,
@@ -58,7 +58,7 @@ function observeUnread({ facts: { protection } }: Scene): Observed[] {
   );
 }
 
-const formerTarget: Text = {
+const formerTarget: Remedy = {
   en: 'These copies are in an off-site target that their policy no longer uses. Verify them under Backups → Off-site. If you no longer need them, remove that target from Deck.',
   zh: '这些副本位于其策略已不再使用的异地存储目标中。请在“备份 → 异地副本”页校验。如已不再需要，请从 Deck 中移除该目标。',
   targets: ['page offsite-copies'],

@@ -1,6 +1,6 @@
 import { formatTime } from '@/lib/core/format/units';
 import { singleLine } from '@/lib/core/show';
-import { counted, type Locale, pick, type Text } from '@/lib/core/text';
+import { counted, type Locale, pick, type Remedy, type Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, checks } from '../checks/list';
@@ -22,7 +22,7 @@ export interface NoticeItem {
   subject: string;
   message: Text;
   /** Replaces the rule's remedy. */
-  remedy?: Text | undefined;
+  remedy?: Remedy | undefined;
   seen: string;
   raisedAt: string;
   clearedAt: string | null;

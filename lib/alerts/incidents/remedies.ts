@@ -1,6 +1,6 @@
 // The remedy for a problem of the cluster's state is the cluster's next step. Pure.
 import type { RemedyTarget } from '@/lib/core/remedies/target';
-import { joinTexts, type Text } from '@/lib/core/text';
+import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import type { Incident, NextStep, Step } from '@/lib/state/answers';
 import type { NodeState } from '@/lib/state/types';
 import type { Occurrence } from '../checks/links';
@@ -13,7 +13,7 @@ function stepText(opening: Text, { label, why, obstacles = [] }: Step): Text {
 
 const STATE_ROUTE: RemedyTarget = 'GET /clusters/{clusterId}/state';
 
-export function adviceText(step: NextStep): Text {
+export function adviceText(step: NextStep): Remedy {
   const first = stepText({ en: 'Next step for this cluster', zh: '该集群的下一步' }, step);
   const other = step.otherwise && stepText({ en: 'Otherwise', zh: '否则' }, step.otherwise);
   return { ...(other ? joinTexts(first, other) : first), targets: [STATE_ROUTE] };

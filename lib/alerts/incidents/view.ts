@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, alertKinds } from '../checks/list';
 import type { Presented } from '../checks/present';
@@ -17,7 +17,7 @@ export interface AlertRow extends Presented {
   hostId?: string;
   message: Text;
   /** Replaces the rule's remedy. */
-  remedy?: Text | undefined;
+  remedy?: Remedy | undefined;
   seen: string;
   raisedAt: string;
   clearedAt?: string;
@@ -45,7 +45,7 @@ export interface IncidentView {
   /** The cause. */
   title: Text;
   /** The next step, while it is open. */
-  remedy?: Text | undefined;
+  remedy?: Remedy | undefined;
   openedAt: string;
   closedAt?: string | undefined;
   acknowledgedAt?: string | undefined;

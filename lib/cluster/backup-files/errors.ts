@@ -1,7 +1,7 @@
 import { AppError, findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { mentionsError } from '@/lib/core/system-errors';
-import { counted, type Text } from '@/lib/core/text';
+import { counted, type Remedy } from '@/lib/core/text';
 import { oddFile } from './commands';
 
 const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
@@ -59,7 +59,7 @@ export function filesChange(address: string, seen: string): AppError {
   });
 }
 
-export const repairBackup: Text = {
+export const repairBackup: Remedy = {
   en: 'Open the backup’s row and click “Verify”, which makes it again from a good copy. If there is none, put the files back and verify again, or take a new backup and delete this one.',
   zh: '请展开该备份所在行并点击“校验”，Deck 会从完好的副本重新复制。若没有完好的副本，请找回文件后再次校验，或重新备份并删除该备份。',
   targets: ['operation verify-backup'],

@@ -2,7 +2,7 @@ import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { FULL_SUPPORT, isFullySupported } from '@/lib/protocols/dolphindb/releases';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
@@ -13,7 +13,7 @@ import type { CompatibilityReport } from './report';
 /** These start, stop or restore a cluster, which a report about its previous state must not prevent. */
 const NEVER_BLOCKED = ['deploy', 'start', 'stop', 'restore', 'upgrade-rollback'];
 
-const remedy: Text = {
+const remedy: Remedy = {
   en: 'For details, open Compatibility on the Maintenance → Upgrade page. If the DolphinDB server has changed since the last compatibility check, run the check again there.',
   zh: '详见“运维 → 兼容性”。如上次检查后 DolphinDB server 有变动，请在该页重新检查。',
   targets: ['page upgrade'],

@@ -2,7 +2,7 @@ import { listContents } from '@/lib/core/commands/contents';
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { closedParent, openParent } from '@/lib/inventory/hosts/probe/fix-commands';
 import type { HostContext } from '@/lib/runs/action';
 import { type DirectoryState, inspectDirectory, type Marker, writeMarker } from './marker';
@@ -75,7 +75,7 @@ async function makeDirectory(ctx: HostContext, dir: string): Promise<void> {
 const closeIfEmpty = (path: string): string =>
   `[ -n "$(${listContents(path, ['.deck', '.deck-*', '..deck*'])})" ] || { [ ! -O ${path} ] && [ "$(id -u)" != 0 ]; } || chmod go-rwx ${path}`;
 
-function notWritable(address: string, dir: string, seen?: string, remedy?: Text): AppError {
+function notWritable(address: string, dir: string, seen?: string, remedy?: Remedy): AppError {
   return new AppError('DEPLOY-NOT-WRITABLE', {
     en: `Deck’s SSH user on ${address} cannot create or write to ${dir}.`,
     zh: `Deck 的 SSH 用户无法在 ${address} 上创建或写入目录 ${dir}。`,

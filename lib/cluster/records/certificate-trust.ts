@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Certificate } from '@/lib/protocols/dolphindb/tls';
 
@@ -55,7 +55,7 @@ const reviewIt: Text = {
 };
 
 /** Returns DDB-CERTIFICATE or DDB-UNENCRYPTED. */
-export function blockedError(node: string, seen: Transport, remedy: Text = reviewIt): DdbError {
+export function blockedError(node: string, seen: Transport, remedy: Remedy = reviewIt): DdbError {
   return new DdbError(seen === 'plain' ? 'DDB-UNENCRYPTED' : 'DDB-CERTIFICATE', {
     ...blockedText(node, seen),
     ...(seen !== 'plain' && { seen: `SHA-256 ${seen.fingerprint}` }),

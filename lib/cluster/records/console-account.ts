@@ -1,6 +1,6 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { EVERYWHERE, outside, withAddresses } from '@/lib/inventory/hosts/address-range';
 import type { Actor } from '@/lib/platform/audit/write';
@@ -24,7 +24,7 @@ export function unconfirmed(
   );
 }
 
-const whereConfirmed: Text = {
+const whereConfirmed: Remedy = {
   en: 'Enter the DolphinDB password again, or ask an administrator to confirm that the new node addresses belong to this cluster. For either option, use the “Account that Deck uses” panel on the Data → Accounts page. If the cluster is not deployed yet, that panel is in step 4 of the wizard.',
   zh: '请在“Deck 使用的账户”中重新输入 DolphinDB 密码，或由管理员在该处确认新的节点地址属于本集群。该面板位于“数据 → 账户”页；集群尚未部署时位于向导第 4 步。',
   targets: [

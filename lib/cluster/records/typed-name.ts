@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 
 /** The remedy for a missing confirmation that the page did not ask for. */
 export const reviewAgain = {
@@ -9,7 +9,7 @@ export const reviewAgain = {
 };
 
 /** Returns the prompt to type a name, which guards against accidental actions. */
-export const typeName = (name: string): Text => ({
+export const typeName = (name: string): Remedy => ({
   en: `To confirm, type the cluster name “${name}”.`,
   zh: `请输入集群名称 ${name} 以确认。`,
   targets: ['field consent.word'],

@@ -23,7 +23,7 @@ import { briefly, hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { seatOf } from '@/lib/core/topology/roles';
 import type { HostContext, PreflightContext } from '@/lib/runs/action';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -49,7 +49,7 @@ function userFindings(
   const { user, uid } = nextUser(template, route);
   const isLogin = source === 'own' && !Number.isNaN(uid) ? uid === login.uid : user === login.user;
   if (isLogin || (source === 'own' && canSwitch)) return [];
-  const remedy: Text = {
+  const remedy: Remedy = {
     en: `Give the host a credential that logs in as ${user}, or a credential whose “DolphinDB user” field is set to ${user}.`,
     zh: `请为该主机配置 ${user} 的登录凭据，或在凭据的“DolphinDB 运行用户”中填写 ${user}。`,
     targets: ['field workAs'],

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { databaseProblem } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { deckVersion } from '@/lib/core/version';
 import { standbyMetricsText } from '@/lib/monitoring/status/own-metrics';
 import { metricsType } from '@/lib/monitoring/status/prometheus';
@@ -13,7 +13,7 @@ export type Notice =
   | { state: 'starting' }
   | { state: 'no-database'; error?: unknown };
 
-function errorOf(notice: Notice): { code: string; text: Text; remedy: Text } {
+function errorOf(notice: Notice): { code: string; text: Text; remedy: Remedy } {
   if (notice.state === 'no-database') return databaseProblem(notice.error);
   if (notice.state === 'starting')
     return {

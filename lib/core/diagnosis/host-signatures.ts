@@ -1,7 +1,7 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { ANY_LEVEL, type Signature, sign } from './signature';
 
-export const diskRemedy: Text = {
+export const diskRemedy: Remedy = {
   en: 'Free some disk space. Restart any node that was started while the disk was full. If a run failed, start the operation again. If table data fills the disk, go on to delete old data under Data → Free up space, or add a volume.',
   zh: '请清理磁盘空间，并重启在磁盘写满期间启动的节点；若任务因此失败，请重新发起操作。若磁盘被表数据占满，请随后到“数据 → 释放空间”删除旧数据，或添加数据卷。',
   targets: ['page data', 'operation add-volume'],

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /**
  * What a message means for the process that wrote it.
@@ -16,7 +16,7 @@ export interface Explanation {
   code: string;
   impact: Impact;
   cause: Text;
-  remedy: Text;
+  remedy: Remedy;
   /** DolphinDB's error code, such as `S00002`, when the message has one. */
   refId?: string;
 }
@@ -34,6 +34,6 @@ export interface Signature extends Explanation {
 export const ANY_LEVEL = ['INFO', 'WARNING', 'ERROR', ''] as const;
 
 /** Builds a signature. */
-export function sign(code: string, impact: Impact, pattern: RegExp, cause: Text, remedy: Text): Signature {
+export function sign(code: string, impact: Impact, pattern: RegExp, cause: Text, remedy: Remedy): Signature {
   return { code, impact, pattern, cause, remedy };
 }

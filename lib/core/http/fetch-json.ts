@@ -1,11 +1,11 @@
 // How the browser asks Deck. Every page loads this file, so keep it small.
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /** What `fetchJson` throws. Without a response, it has neither property. */
 export interface FetchError extends Error {
   status?: number;
   /** The server's error. A proxy's error page has none. */
-  shown?: { code: string; text: Text; remedy?: Text; seen?: string };
+  shown?: { code: string; text: Text; remedy?: Remedy; seen?: string };
 }
 
 interface Options {

@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/finding';
 import { hasMajority } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { changedSpec, changeMethod, type NodeChange, removedNodes } from './change-nodes';
 import { nodesOn } from './nodes';
 import { holdsMetadata } from './roles';
@@ -15,13 +15,13 @@ export function losesMajority({ nodes }: ClusterSpec, hosts: readonly string[]):
   return !hasMajority(controllers.filter(({ host }) => !hosts.includes(host)).length, controllers.length);
 }
 
-export const declareOrWait: Text = {
+export const declareOrWait: Remedy = {
   en: 'Bring the hosts back if you can. Otherwise declare them permanently lost on the cluster’s Overview. Deck then leads you to a new cluster and the newest readable restore point.',
   zh: '请尽量恢复这些主机。如果无法恢复，请在集群概览页声明其已永久丢失，Deck 将引导您部署新集群，并从最新的可读恢复点恢复。',
   targets: ['operation declare-lost'],
 };
 
-const recoverOrWait: Text = {
+const recoverOrWait: Remedy = {
   en: 'Bring the host back if you can. Otherwise declare it permanently lost on the cluster’s Overview. Deck then leads you through the recovery.',
   zh: '请尽量恢复该主机。如果无法恢复，请在集群概览页声明其已永久丢失，Deck 将引导您完成恢复。',
   targets: ['operation declare-lost'],

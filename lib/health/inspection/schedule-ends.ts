@@ -1,6 +1,6 @@
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';
 import { dueTimes, type ScheduledJob } from '@/lib/protocols/dolphindb/scheduled-jobs';
 import { unsupported } from './outcome';
@@ -35,7 +35,7 @@ function continues(next: ScheduledJob, job: ScheduledJob, leftOut: WallTime): bo
   return isSame && next.description === job.description && dueTimes(next, day, day + DAY_MS).length > 0;
 }
 
-const remedy: Text = {
+const remedy: Remedy = {
   en: 'If you still need the job, sign in to this node as its owner, remove it with deleteScheduledJob, and create it again with scheduleJob and a later endDate. DolphinDB cannot list a job’s function, so find its script first. If the job is meant to end, accept the risk.',
   zh: '如果仍需要该作业，请以其创建者的身份登录该节点，用 deleteScheduledJob 删除后，再用 scheduleJob 以更晚的 endDate 重新创建。DolphinDB 无法列出作业的函数定义，请先找到原脚本。如果该作业本应到期，请接受此风险。',
 };

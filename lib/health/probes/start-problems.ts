@@ -2,13 +2,13 @@
 
 import type { AlertKind } from '@/lib/alerts/checks/list';
 import { groupBy } from '@/lib/core/group-by';
-import { type Text, targetsOf } from '@/lib/core/text';
+import { type Remedy, targetsOf } from '@/lib/core/text';
 import type { ProbeProblem } from '@/lib/monitoring/probes/results';
 import type { Outlook } from '@/lib/safety/next-start/outlook';
 
 const SHOWN = 12;
 const distinct = (all: string[]): string[] => [...new Set(all)];
-const joined = (texts: Text[]): Text => ({
+const joined = (texts: Remedy[]): Remedy => ({
   en: distinct(texts.map(({ en }) => en)).join(' '),
   zh: distinct(texts.map(({ zh }) => zh)).join(''),
   ...targetsOf(...texts),

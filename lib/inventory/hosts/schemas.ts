@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { DisplayName } from '@/lib/core/display-name';
 import type { Finding } from '@/lib/core/finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { CredentialInput } from './credential-schemas';
 import type { HostFacts } from './probe/facts-schema';
 
@@ -87,7 +87,7 @@ export interface HostRow extends HostRoute {
   silent?: true;
   /** It has rejected its stored login, possibly since the last check. */
   rejected?: true;
-  lastError?: { code: string; text: Text; seen?: string; remedy?: Text };
+  lastError?: { code: string; text: Text; seen?: string; remedy?: Remedy };
   /** `nodeAddress` is set while a cluster's nodes still use a former address of the host. */
   clusters: { id: string; name: string; nodeAddress?: string }[];
 }

@@ -1,5 +1,5 @@
 import { AppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 const again: Text = {
   en: 'Download the package from DolphinDB again and check its size.',
@@ -12,7 +12,7 @@ const untouched: Text = {
 
 interface Refusal {
   text: Text;
-  remedy: Text;
+  remedy: Remedy;
 }
 
 const refusals = {

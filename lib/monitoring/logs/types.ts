@@ -1,5 +1,5 @@
 import type { RoleName } from '@/lib/core/roles';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { Role } from '@/lib/core/topology/spec';
 
 export const logLevels = ['DEBUG', 'INFO', 'WARNING', 'ERROR'] as const;
@@ -54,7 +54,7 @@ export interface LogSource {
 export interface LogProblem {
   code: string;
   text: Text;
-  remedy?: Text;
+  remedy?: Remedy;
   seen?: string;
 }
 

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /** Why a node is not in service, as far as Deck can find out. */
 export interface Outage {
@@ -10,7 +10,7 @@ export interface Outage {
   /** When it failed to start, in epoch ms, if `why` is the reason for that. */
   startFailedAt?: number;
   why: Text;
-  remedy?: Text;
+  remedy?: Remedy;
   /** The code of the error or finding that `remedy` comes from, if any. */
   code?: string;
   /** The run that stopped it, or could not start it. */

@@ -1,7 +1,7 @@
 // The last results of the probes. Alerts and Health both read them.
 import type { Finding } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 export const probeNames = ['readiness', 'tables'] as const;
 export type ProbeName = (typeof probeNames)[number];
@@ -15,7 +15,7 @@ export interface ProbeProblem<Kind extends string = string> {
   message: Text;
   seen: string;
   /** These two replace the rule's own. */
-  remedy?: Text | undefined;
+  remedy?: Remedy | undefined;
   severity?: 'warning' | 'critical';
   /** What the message lists. An alert is sent again when this grows. */
   names?: string[];

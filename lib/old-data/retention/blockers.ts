@@ -5,7 +5,7 @@ import type { Finding } from '@/lib/core/finding';
 import { grouped } from '@/lib/core/format/exact';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
-import { counted, joinTexts, type Text } from '@/lib/core/text';
+import { counted, joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import { policyText, type RetentionChange } from './change';
 
@@ -19,7 +19,7 @@ export const periodText = (hours: number): Text =>
     ? { en: counted(hours / 24, 'day'), zh: `${hours / 24} 天` }
     : { en: counted(hours, 'hour'), zh: `${hours} 小时` };
 
-const dropInstead: Text = {
+const dropInstead: Remedy = {
   en: 'To free space, drop the partitions before a date instead.',
   zh: '如需释放空间，请改为删除指定日期之前的分区。',
   targets: ['operation drop-partitions'],

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { datedDatabase } from '@/lib/cluster/time-partitions/read';
 import { AppError, refusalOf } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { db } from '@/lib/platform/db/client';
 import { RetentionPolicy, retentionOf, setRetentionCall } from '@/lib/protocols/dolphindb/retention';
@@ -29,7 +29,7 @@ type Args = z.infer<typeof Args>;
 export const notHeldKeys = (notHeld: NotHeld[]): string[] =>
   notHeld.flatMap(({ table, months }) => months.map((month) => `${table} ${month}`));
 
-const reviewAgain: Text = {
+const reviewAgain: Remedy = {
   en: 'Deck has left the policy as it is. Set the retention again, with a new review.',
   zh: 'Deck 未修改保留策略。请重新检查，再设置保留时间。',
   targets: ['operation set-retention'],

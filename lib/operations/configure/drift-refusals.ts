@@ -2,7 +2,7 @@ import { nextSpec } from '@/lib/cluster/revisions/next-spec';
 import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
 import { parseNodes } from '@/lib/core/config/nodes-file';
 import { AppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { otherNodes } from '@/lib/core/topology/change-nodes-restore';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 
@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
   );
 }
 
-const removeOrAdd: Text = {
+const removeOrAdd: Remedy = {
   en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a change in Maintenance → Scaling was interrupted, resume or revert it there. If another tool added the nodes, you can remove them with that tool. To keep the nodes, or to follow a changed address, make sure that the host is on the Hosts page and choose “Scan again…” on the cluster’s Overview.',
   zh: '部分节点所在的主机未在 Deck 中加入该集群。若是节点变更中断所致，请在“运维 → 扩缩容”中继续执行或撤回该变更。若这些节点由其他工具添加，可用该工具将其移除；如需保留，或主机地址已变更，请确认该主机已在“主机”页中，再在集群的概览页选择“重新扫描…”。',
   targets: ['operation rescan', 'page hosts', 'page scaling'],

@@ -8,7 +8,7 @@ import { sources } from '@/lib/cluster/records/sources';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { mentionsError } from '@/lib/core/system-errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { needsPackageFile } from './package-file';
 
@@ -24,7 +24,7 @@ const elsewhere = {
 };
 
 /** Known causes, by the container engine's error message. */
-const CAUSES: { pattern: Pick<RegExp, 'test'>; code: string; text: Text; remedy: Text }[] = [
+const CAUSES: { pattern: Pick<RegExp, 'test'>; code: string; text: Text; remedy: Remedy }[] = [
   {
     pattern: { test: (seen: string) => mentionsError(seen, 'full') },
     code: 'IMAGE-NO-SPACE',

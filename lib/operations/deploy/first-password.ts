@@ -13,7 +13,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { requesterOf } from '@/lib/runs/store';
@@ -66,7 +66,7 @@ export async function chooseFirstPassword(
   };
 }
 
-const replaceLater: Text = {
+const replaceLater: Remedy = {
   en: 'If you do not know it, a Deck administrator can set another after the deployment, with “Change password…” on the cluster’s Data → Accounts page.',
   zh: '如果不知道该密码，Deck 管理员可在部署完成后前往集群的“数据 → 账户”页，点击“修改密码…”重新设置。',
   targets: ['POST /clusters/{clusterId}/account/password'],

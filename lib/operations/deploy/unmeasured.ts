@@ -3,7 +3,7 @@ import 'server-only';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -30,7 +30,7 @@ export async function fitMeasured(id: string): Promise<void> {
   });
 }
 
-export const unmeasuredText = (addresses: string[]): Text & { remedy: Text } => ({
+export const unmeasuredText = (addresses: string[]): Text & { remedy: Remedy } => ({
   en: `Deck has not measured ${addresses.join(', ')}, so it cannot fit memory limits and threads to them.`,
   zh: `Deck 尚未获取 ${addresses.join('、')} 的硬件信息，无法据此确定内存上限和线程数。`,
   remedy: {

@@ -4,7 +4,7 @@ import type { BackupManifest, ManifestItem } from '@/lib/cluster/backup-files/ma
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 
 /** Returns the links, as `link -> target`, whose targets a part from an earlier release does not hold. */
 export function linksWithoutTargets({ path: dir, only, entries, links, linkOf }: ManifestItem): string[] {
@@ -41,7 +41,7 @@ export function linksOnlyFindings({ host, items }: BackupManifest, kinds: readon
       en: 'Choose a newer backup. If the listed files are config files, you can instead restore only the metadata, and restore an earlier revision on the Config tab.',
       zh: '请选择较新的备份。若所列文件为配置文件，也可以只恢复元数据，再在“配置”页恢复较早的版本。',
       targets: ['page config'],
-    } satisfies Text,
+    } satisfies Remedy,
   };
   return [
     isUseless

@@ -2,10 +2,10 @@ import { kindWords } from '@/lib/cluster/backup-files/kinds';
 import type { Remote } from '@/lib/cluster/backup-files/list-links';
 import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { AppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { look } from './search-host';
 
-export const nameDirectory: Text = {
+export const nameDirectory: Remedy = {
   en: 'Check that the node’s disks are mounted. If they are, an administrator can name the directory under “Schedule and location” on the Backups → Metadata page. Then start the operation again.',
   zh: '请确认节点的磁盘均已挂载。若已挂载，管理员可在“备份 → 元数据”页的“定时与位置”中指定该目录，然后重新发起操作。',
   targets: ['POST /clusters/{clusterId}/backup-schedule metadataDirs'],

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { BackupLocationArgs } from '@/lib/cluster/backup-files/args';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
 import { harmless } from '@/lib/operations/review/words';
 import { type DescribeResult, to } from '@/lib/runs/result';
@@ -42,7 +42,7 @@ async function gatherFacts(clusterId: string, id: string): Promise<Facts> {
   };
 }
 
-const chooseAnother: Text = {
+const chooseAnother: Remedy = {
   en: 'Verify again when the host is back. If it is lost, first choose another under “Schedule and location”.',
   zh: '请在该主机恢复后重新校验。若该主机已无法恢复，请先在“定时与位置”中另选主机。',
   targets: ['POST /clusters/{clusterId}/backup-schedule'],

@@ -2,7 +2,7 @@ import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
@@ -124,7 +124,7 @@ export function offlineFindings({ spec }: ResolvedCluster, online: readonly stri
 }
 
 /** Returns the downtime and how the result is verified. */
-export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
+export function haConsequences({ ha }: NodeChange, rehearse = false): Remedy[] {
   if (ha === undefined) return [];
   if (!ha)
     return [

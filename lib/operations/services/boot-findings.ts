@@ -4,7 +4,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /** What would start a node at boot. `file` and `engine` are states of unit files, such as `enabled`. */
 export type Starter =
@@ -26,7 +26,7 @@ export const workersStayDown: Finding = finding.warning('SERVICES-NOT-AT-BOOT', 
   },
 });
 
-const staysDown = ({ alias, address }: Node, remedy: Text, seen?: string): Finding =>
+const staysDown = ({ alias, address }: Node, remedy: Remedy, seen?: string): Finding =>
   finding.warning('SERVICES-NOT-AT-BOOT', {
     en: 'Nothing starts this node when its host boots.',
     zh: '主机开机时不会自动启动该节点。',
@@ -47,7 +47,7 @@ function unitOff(node: Node, unit: string, file: string): Finding {
   return staysDown(node, remedy, `${unit}: ${file}`);
 }
 
-const install: Text = {
+const install: Remedy = {
   en: 'On the Maintenance → Services page, install the systemd services.',
   zh: '请在“运维 → 系统服务”页安装 systemd 服务。',
   targets: ['page services'],

@@ -3,7 +3,7 @@ import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { FoundCluster } from './clusters';
 import { ownDirectory, serverDirectory } from './paths';
@@ -49,7 +49,7 @@ export function replaces(names: string[]): Finding {
   });
 }
 
-const followInstead = (name: string): Text => ({
+const followInstead = (name: string): Remedy => ({
   en: `This Deck has ${name} elsewhere. Confirm only if this is a copy. If ${name} has moved, remove any second entry of its host, edit the first one’s SSH address, and choose “Scan again…” on the cluster’s Overview. That keeps its history.`,
   zh: `本 Deck 中的 ${name} 位于别处，仅当这是其副本时才可确认。若 ${name} 的位置已变更，请移除重复的主机条目，修改原主机的 SSH 地址，再在集群的概览页选择“重新扫描…”，历史记录会保留。`,
   targets: ['operation rescan'],

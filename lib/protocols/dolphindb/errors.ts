@@ -1,6 +1,6 @@
 import type { CannotTell } from '@/lib/core/cannot-tell';
 import { AppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { redact } from './redact';
 import type { DdbColumn } from './value';
 
@@ -30,7 +30,7 @@ export interface Site {
   alias?: string;
 }
 
-type Description = Text & { remedy?: Text; seen?: string; cannotTell?: CannotTell } & Pick<
+type Description = Text & { remedy?: Remedy; seen?: string; cannotTell?: CannotTell } & Pick<
     DdbError,
     'leader' | 'refId' | 'site' | 'isUnsent' | 'unread'
   >;
@@ -81,7 +81,7 @@ interface Rule {
   code: DdbErrorCode;
   when: RegExp;
   text: Text;
-  remedy?: Text;
+  remedy?: Remedy;
 }
 
 const rules: Rule[] = [

@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 const text = (en: string, zh: string): Text => ({ en, zh });
 
@@ -14,7 +14,7 @@ export class RemoteCommandError extends AppError {
     readonly command: string,
     readonly exitCode: number | null,
     readonly stderrTail: string,
-    remedy?: Text,
+    remedy?: Remedy,
   ) {
     super(code, { ...message, remedy, seen: stderrTail || undefined });
   }

@@ -1,9 +1,9 @@
 // Errors of the name lookup and of the TCP connection.
 import { AppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /** Returns the layer that failed and its remedy, from a system error or the words of a jump host's sshd. */
-export function networkFailure(seen: string): Text & { remedy: Text } {
+export function networkFailure(seen: string): Text & { remedy: Remedy } {
   if (/^(ENOTFOUND|EAI_AGAIN)$|\bname\b|hostname/i.test(seen))
     return {
       en: 'The name lookup failed.',

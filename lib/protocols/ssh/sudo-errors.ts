@@ -2,10 +2,10 @@
 
 import { AppError } from '@/lib/core/errors';
 import { errorPattern } from '@/lib/core/system-errors';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { PASSWORD_EXPIRED, renewPassword } from './session-errors';
 
-type Cause = Text & { remedy: Text };
+type Cause = Text & { remedy: Remedy };
 
 /** Matches what the shell prints if sudo has started it, but lets it start nothing. `head` reads a long script. */
 export const NOEXEC = new RegExp(`^deck: .*(?:/bin/sh|\\bhead): ${errorPattern('denied')}`, 'm');

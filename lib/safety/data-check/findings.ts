@@ -1,7 +1,7 @@
 import type { SettingDoubt } from '@/lib/cluster/revisions/confirm-settings';
 import { type Finding, unasked } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { counted, type Text } from '@/lib/core/text';
+import { counted, type Remedy, type Text } from '@/lib/core/text';
 import { type ChunkCounts, totalOf } from '@/lib/protocols/dolphindb/chunk-census';
 import type { Failure } from './types';
 
@@ -16,7 +16,7 @@ const countLines = (names: string[], was: ChunkCounts, is: ChunkCounts): string 
 
 export const asWarning = (item: Finding): Finding => ({ ...unasked(item), severity: 'warning' });
 
-const orConfirm = ({ en, zh, ...rest }: Text): Text => ({
+const orConfirm = ({ en, zh, ...rest }: Remedy): Remedy => ({
   ...rest,
   en: `${en} If the run has stopped, resume it to check again, or to confirm that it should continue anyway.`,
   zh: `${zh}若任务已中止，可继续执行以重新检查，或确认在此状态下继续。`,

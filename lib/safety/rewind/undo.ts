@@ -1,5 +1,5 @@
 import { recordBackupType, restoreBackupType } from '@/lib/cluster/backup-files/args';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
 import { rewinds, stepsIn, windowBefore } from './stop-window';
@@ -25,7 +25,7 @@ export function undoOf(plan: Plan): Undo | undefined {
   const parts = restored.flatMap(({ items }) =>
     items.map(({ kind }) => (kind === 'configuration' ? kind : 'metadata')),
   );
-  const advice: Text = {
+  const advice: Remedy = {
     en: `To undo this restore, click “Undo the restore…” on the run’s page, or restore the same parts from the backup marked “before a restore” (${id}).`,
     zh: `如需撤销本次恢复，请在任务页面点击“撤销恢复…”，或从类型为“恢复前”的备份（${id}）恢复相同的内容。`,
     targets: ['operation restore'],
@@ -33,7 +33,7 @@ export function undoOf(plan: Plan): Undo | undefined {
   return { after, advice, restore: { id, what: [...new Set(parts)] } };
 }
 
-function withoutBackup(stamp: string | undefined): Text {
+function withoutBackup(stamp: string | undefined): Remedy {
   if (!stamp)
     return {
       en: 'The Raft group’s metadata is still on the hosts. To go back to high availability, resume this run, then enable it again on the Maintenance → Scaling page.',

@@ -8,7 +8,7 @@ import { entriesIn } from '@/lib/core/config/edit';
 import type { Finding } from '@/lib/core/finding';
 import { storageChanges } from '@/lib/core/lint/storage-changes';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import type { HostContext, Put } from '@/lib/runs/action';
 import { isUsedInDeck, otherServers } from './neighbours';
@@ -52,7 +52,7 @@ function clashesOf(base: string, text: string): string[] {
 }
 
 function sharedFileFinding(file: string, names: string): Finding {
-  const remedy: Text = {
+  const remedy: Remedy = {
     en: 'Copy the file, and restart the other server with -config pointing to the copy. If Deck manages that server, then choose “Scan again…” on its Overview.',
     zh: '请复制该文件，并用 -config 指向新文件重启另一个节点。若该节点由 Deck 管理，请随后在其概览页选择“重新扫描…”。',
     targets: ['operation rescan'],

@@ -3,7 +3,7 @@
 import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { joinTexts, type Text, targetsOf } from '@/lib/core/text';
+import { joinTexts, type Remedy, type Text, targetsOf } from '@/lib/core/text';
 import type { AccessToken } from '@/lib/protocols/dolphindb/access-tokens';
 import { ACCESS_TOKENS } from '@/lib/protocols/dolphindb/account-capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
@@ -77,7 +77,7 @@ export const tokensOfLostController: Check = ({ version }) =>
       ]
     : [];
 
-const putBack: Text = {
+const putBack: Remedy = {
   en: 'Roll back with the metadata from before the upgrade: clear “Keep the current metadata”, or add “--set keepMetadata=false” to “deck run upgrade-rollback”. That loses all access tokens, and the rows, tables and account changes made since the upgrade began. Its review lists them.',
   zh: '请改用升级前的元数据回退：取消勾选“保留当前元数据”，或为“deck run upgrade-rollback”加上“--set keepMetadata=false”。这会丢失所有访问令牌，以及升级开始以来写入的数据、新建的表和账户变更，具体内容见该回退的预览。',
   targets: ['operation upgrade-rollback keepMetadata=false'],
@@ -103,7 +103,7 @@ export const tokensInKeptMetadata: Check = async ({ keepsMetadata }, usage) => {
   const tokens = await usage.tokens();
   if (isCannotTell(tokens)) return [unknownTokens(older, tokens)];
   if (tokens.length === 0) return [];
-  const other: Text = tokens.some(({ user }) => user === 'admin')
+  const other: Remedy = tokens.some(({ user }) => user === 'admin')
     ? {
         en: 'There is no way to keep the metadata, because admin has had a token.',
         zh: '由于 admin 曾持有令牌，无法保留当前元数据。',

@@ -2,7 +2,7 @@ import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Finding } from '@/lib/core/finding';
 import { hasMajority } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { isKeptDown, isOutOfReach } from '../scope';
 import type { ClusterState, HostState } from '../types';
@@ -24,7 +24,7 @@ const followAdvice: Text = {
   zh: '请先执行集群“概览”页或“deck status”给出的下一步。',
 };
 
-function accessRemedy({ address, access, seenByPeers, declaredLost }: HostState): Text {
+function accessRemedy({ address, access, seenByPeers, declaredLost }: HostState): Remedy {
   if (declaredLost) return followAdvice;
   if (access === 'no-ssh' || seenByPeers === 'yes')
     return {

@@ -2,7 +2,7 @@
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { RemedyTarget } from '@/lib/core/remedies/target';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { UnfinishedKind } from '@/lib/state/operation-table';
 import type { Unfinished } from '../types';
 
@@ -28,7 +28,7 @@ const OWN_LABELS: Partial<Record<UnfinishedKind, Partial<Record<WayName, Text>>>
 export const labelOf = (kind: UnfinishedKind, way: WayName): Text => OWN_LABELS[kind]?.[way] ?? LABELS[way];
 
 /** Returns a remedy that names only these ways. The page of the unfinished run has a button for each. */
-export function waysRemedy({ kind, title, exits, run }: Unfinished, ways: WayName[]): Text {
+export function waysRemedy({ kind, title, exits, run }: Unfinished, ways: WayName[]): Remedy {
   const labels = ways.map((way) => labelOf(kind, way));
   const en = labels.map((label) => label.en.toLowerCase()).join(', or ');
   const zh = labels.map((label) => label.zh).join('，或');

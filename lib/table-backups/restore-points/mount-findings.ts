@@ -4,7 +4,7 @@ import { hostPathOf, isLasting, type Mount, mountOf } from '@/lib/cluster/instal
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { isMountable, mountablePath } from '@/lib/core/topology/mountable';
 import { defaultDirectory } from './layout';
 
@@ -37,7 +37,7 @@ function toMount(dir: string, { mounts, realDir }: MountFacts): string {
   return isMountable(wanted) ? wanted : mountablePath(wanted);
 }
 
-function advice(node: NodeArgs, dir: string, facts: MountFacts): { remedy: Text; seen?: string } {
+function advice(node: NodeArgs, dir: string, facts: MountFacts): { remedy: Remedy; seen?: string } {
   if (node.role === 'controller')
     return {
       remedy: {

@@ -6,7 +6,7 @@ import { nearestExisting } from '@/lib/core/commands/directories';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { visible } from '@/lib/core/show';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { MANIFEST_FILE } from './layout';
 
@@ -16,7 +16,7 @@ type Host = Pick<HostConnection, 'exec' | 'address'>;
 export interface Unsearched {
   path: string;
   message: Text;
-  remedy?: Text | undefined;
+  remedy?: Remedy | undefined;
   seen: string;
 }
 

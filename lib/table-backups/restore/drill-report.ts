@@ -1,6 +1,6 @@
 import 'server-only';
 import { latestCredible } from '@/lib/core/clock';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { RestorePoint } from '@/lib/platform/db/generated/client';
 import { json } from '@/lib/runs/store';
@@ -30,7 +30,7 @@ export interface DrillReport {
   /** Only ever appended to, so a resumed drill still shows its failed attempts. */
   results: DrillResult[];
   /** Why a scheduled drill could not start. It then has no run. */
-  startError?: { code: string; text: Text; remedy?: Text } | undefined;
+  startError?: { code: string; text: Text; remedy?: Remedy } | undefined;
 }
 
 export interface Drill {

@@ -3,7 +3,7 @@ import type { Finding } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { below } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import { whyUnverified } from '@/lib/table-backups/restore-points/evidence';
@@ -62,7 +62,7 @@ function nodeFindings({ spec }: ResolvedCluster, { unseen }: Source, { isDestruc
       en: 'Start the nodes on the Overview tab.',
       zh: '请在“概览”页启动这些节点。',
       targets: ['page overview'],
-    } satisfies Text,
+    } satisfies Remedy,
   };
   const isTooFew = nodes.length - offline.length < copies;
   return [isTooFew ? finding.error('RESTORE-OFFLINE', text) : finding.warning('RESTORE-OFFLINE', text)];

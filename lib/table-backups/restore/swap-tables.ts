@@ -4,7 +4,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { isStagingTable } from '@/lib/core/restore-names';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -119,7 +119,7 @@ const changed = (table: string): Text => ({
   zh: `${table} 在检查之后发生了变化，Deck 未删除该表。`,
 });
 
-const dropLater: Text = {
+const dropLater: Remedy = {
   en: 'Check its rows. If you do not need them, drop the table under Backups → Restore points.',
   zh: '请检查表中的数据，确认不再需要后，可在“备份 → 恢复点”页删除该表。',
   targets: ['page restore-points'],

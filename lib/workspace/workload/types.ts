@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /** Epoch ms on Deck's clock. `to` is excluded. */
 export interface Period {
@@ -82,4 +82,4 @@ export interface WorkloadProgress {
 export type WorkloadEvent =
   | ({ type: 'progress' } & WorkloadProgress)
   | { type: 'result'; workload: Workload }
-  | { type: 'error'; code: string; message: Text; remedy?: Text };
+  | { type: 'error'; code: string; message: Text; remedy?: Remedy };

@@ -1,6 +1,6 @@
 // What a check declares if Health lists it, but it is no alert rule.
 import type { UnsafeLogin } from '@/lib/cluster/records/safe-logins';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { LoneMetadata } from '@/lib/operations/metadata-backup/lone-metadata';
 import type { Check, Observed, Scene } from '../check';
 import type { Related } from '../links';
@@ -32,7 +32,7 @@ export interface HealthCheck<Name extends string = string>
   extends Related<Name>,
     Pick<Observed, 'severity' | 'nature'> {
   name: Text;
-  remedy?: Text;
+  remedy?: Remedy;
   area: Exclude<Check['source'], 'clocks' | undefined> | 'hosts' | 'notifications';
   /** Where it is fixed: absolute, or relative to the cluster. */
   page: string;

@@ -2,7 +2,7 @@ import type { LaunchCommands, LaunchDecision } from '@/lib/cluster/records/launc
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { about } from './finding-subject';
 import type { Inspection } from './inspect';
 import { runsOthers, serversIn } from './launcher';
@@ -65,7 +65,7 @@ export function commandsNeedRoot(node: NodeArgs): Finding {
 }
 
 /** For a launcher that cannot be ended, or left, without stopping the node. */
-const leaveLauncher: Text = {
+const leaveLauncher: Remedy = {
   en: 'On the Maintenance → Services page, under “Start and stop commands”, enter commands that stop and start this node alone. If there are none, choose a time when this host’s nodes may be down. End the script that runs them first, so that it cannot start them again. Then stop any that still run with SIGTERM, and start them in Deck.',
   zh: '请在“运维 → 系统服务”页的“启停命令”中填写单独启停该节点的命令。若没有这样的命令，请选择允许该主机上的节点停机的时间，先结束运行它们的脚本以免节点被重新拉起，再用 SIGTERM 停止仍在运行的节点，最后在 Deck 中启动。',
   targets: ['operation launch-commands'],
@@ -75,7 +75,7 @@ function unknownBlocker(node: NodeArgs, { unit }: Inspection, { kind, text, row 
   const { alias, address } = node;
   const seen = [`${row.pid}: ${row.exe ?? row.name}`, row.cgroup && `cgroup ${row.cgroup}`].filter(Boolean);
   const subject = { ...about(node), seen: seen.join('\n') };
-  const endLoop: Text = {
+  const endLoop: Remedy = {
     en: `End the loop with “kill -KILL ${row.pid}” on the host. The node keeps running. Or enter the node’s own commands on the Maintenance → Services page, under “Start and stop commands”.`,
     zh: `请在主机上执行“kill -KILL ${row.pid}”结束该循环，节点会继续运行。也可在“运维 → 系统服务”页的“启停命令”中填写该节点的命令。`,
     targets: ['operation launch-commands'],

@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { about } from './finding-subject';
 import type { Inspection } from './inspect';
 import { ancestorsOf, isWorkerRow, type TableRow } from './process-table';
@@ -17,7 +17,7 @@ export function supervisorBlockers(
 ): Finding[] {
   if (!supervision) return [];
   const { program, child, asGroup, stopSignal } = supervision;
-  const blocker = (why: Text, remedy: Text) => [
+  const blocker = (why: Text, remedy: Remedy) => [
     finding.error('LAUNCH-SUPERVISOR', {
       en: `supervisord runs ${node.alias} on ${node.address} as “${program}”. ${why.en}`,
       zh: `${node.address} 上的 ${node.alias} 由 supervisord 以“${program}”运行。${why.zh}`,

@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { unitName } from '../process/systemd-unit';
 import { runCheck } from '../remote';
@@ -156,7 +156,7 @@ export function watchdogFindings(
       en: `Pause it on the host until the operation has finished: ${steps.map(({ en }) => en).join('; ')}. If the node is to stay stopped or leaves this host, take the node out of it before you resume it. If it will not start the node, say so on the Maintenance → Services page, under “Start and stop commands”.`,
       zh: `请先在主机上将其暂停，待操作完成后再恢复：${steps.map(({ zh }) => zh).join('；')}。若该节点将保持停止或迁离此主机，请先从中删去该节点再恢复。若它不会启动该节点，请在“运维 → 系统服务”页的“启停命令”中确认。`,
       targets: ['operation launch-commands'],
-    } satisfies Text,
+    } satisfies Remedy,
   };
   return [
     frequent.length > 0

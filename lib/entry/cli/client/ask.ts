@@ -1,7 +1,7 @@
 import type { Consent } from '@/lib/core/consent';
 import { needsToken, outdatedTokens, tokensOf } from '@/lib/core/consent';
 import { forbids, isHazard } from '@/lib/core/finding';
-import type { Locale, Text } from '@/lib/core/text';
+import type { Locale, Remedy, Text } from '@/lib/core/text';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
 import { type Asked, consentOf, missingFlags, unaccepted } from './consent';
@@ -23,7 +23,7 @@ const NOT_STARTED: Text = {
   zh: '操作未经确认，因此没有启动。',
 };
 
-export const notConfirmed = (remedy: Text | undefined): Failure =>
+export const notConfirmed = (remedy: Remedy | undefined): Failure =>
   new Failure({ code: 'CLIENT-UNCONFIRMED', text: NOT_STARTED, remedy }, EXIT.rejected);
 
 /** Gives a refused start the flags that it lacks. People have just read the review, so they are not told it again. */

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import type { Outage } from '@/lib/entry/api/routes/logs';
 import type { Context } from './context';
 import { Failure } from './failure';
@@ -14,7 +14,7 @@ export async function readOutages(clusterId: string, { api, out }: Context): Pro
   }
 }
 
-export const outageLines = ({ alias, why, remedy }: Outage): Text[] => [
+export const outageLines = ({ alias, why, remedy }: Outage): Remedy[] => [
   { en: `Why ${alias} is down: ${why.en}`, zh: `${alias} 不可用的原因：${why.zh}` },
   ...(remedy ? [{ ...remedy, en: `  ${remedy.en}`, zh: `  ${remedy.zh}` }] : []),
 ];

@@ -1,6 +1,6 @@
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { visible } from '@/lib/core/show';
-import type { Locale, Text } from '@/lib/core/text';
+import type { Locale, Remedy, Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
 import { advise } from '../advice/advise';
 import type { CommandScope } from '../advice/commands';
@@ -32,7 +32,7 @@ export class Output {
   ) {}
 
   /** Picks the language, and gives advice as commands. Texts may end up in JSON, so --json leaves them as they are. */
-  t(text: Text | string): string {
+  t(text: Remedy | string): string {
     if (typeof text === 'string') return text;
     return this.json ? text[this.locale] : advise(text, this.locale, this.subject);
   }
@@ -44,7 +44,7 @@ export class Output {
   }
 
   /** Prints human-readable output only. */
-  line(text: Text | string): void {
+  line(text: Remedy | string): void {
     if (!this.json) process.stdout.write(safeLine(this.t(text)));
   }
 
@@ -57,7 +57,7 @@ export class Output {
     for (const row of cells) this.line(row.map(padded).join('  ').trimEnd());
   }
 
-  progress(text: Text | string): void {
+  progress(text: Remedy | string): void {
     process.stderr.write(safeLine(this.t(text)));
   }
 

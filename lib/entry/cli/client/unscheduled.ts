@@ -1,5 +1,5 @@
 // Deck's remedies for a freeze suggest a start time. A command of several dependent runs cannot take one.
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 const REMEDIES: Record<string, Text> = {
   'CHANGE-FROZEN': {
@@ -18,7 +18,7 @@ const REMEDIES: Record<string, Text> = {
 
 /** A reviver for `JSON.parse` that gives errors and findings a remedy without --start-at. */
 export function withoutStartTime(_key: string, value: unknown): unknown {
-  const { code, rule, remedy } = (value ?? {}) as { code?: string; rule?: string; remedy?: Text };
+  const { code, rule, remedy } = (value ?? {}) as { code?: string; rule?: string; remedy?: Remedy };
   const own = remedy && REMEDIES[code ?? rule ?? ''];
   return own ? { ...(value as object), remedy: own } : value;
 }

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 
 /** A host's container engine, as reported by the host. */
 interface EngineFacts {
@@ -85,7 +85,7 @@ function rootFindings({ uid, user }: EngineFacts): Finding[] {
     en: `Deck needs root access to manage containers and their files, but it runs commands on this host as ${user}.`,
     zh: `Deck 以用户 ${user} 操作该主机，而容器及其文件属于 root。`,
   };
-  const remedy: Text = {
+  const remedy: Remedy = {
     en: 'Give this host an SSH credential for root. Alternatively, use a credential whose user can use sudo, and set “DolphinDB user” to root in that credential (workAs in a cluster file).',
     zh: '请为主机配置 root 凭据，或在具有 sudo 权限的凭据中将“DolphinDB 运行用户”设为 root（集群文件中为 workAs）。',
     targets: ['field workAs'],

@@ -1,7 +1,7 @@
 import type { InstallLink } from '@/lib/cluster/installations/links';
 import type { Unanswered } from '@/lib/cluster/rollout/failed-queries';
 import type { Finding } from '@/lib/core/finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { LoneChunks } from '@/lib/protocols/dolphindb/chunks';
 
 /** Facts gathered before an upgrade. Undefined or null always means unknown. */
@@ -43,7 +43,7 @@ export interface InstallationFacts {
   licenceExpires?: string;
   licenceSha256?: string;
   /** Why the installation could not be inspected. */
-  error?: { code: string; text: Text; seen?: string; remedy?: Text };
+  error?: { code: string; text: Text; seen?: string; remedy?: Remedy };
 }
 
 /** One node's response. */

@@ -1,8 +1,8 @@
 import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 
-const unanswered: Text = {
+const unanswered: Remedy = {
   en: 'Deck cannot verify this upgrade requirement, so you must confirm it yourself. Run the upgrade checks again, then confirm the requirement.',
   zh: 'Deck 无法验证这项升级条件，需要您自行确认。请重新执行升级检查，然后确认该项。',
   targets: ['field consent.accepted'],

@@ -1,7 +1,7 @@
 import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { UpgradeMethod } from '../schemas';
@@ -18,7 +18,7 @@ interface Runtime {
 /** Throws UPGRADE-METHOD unless the layout can be upgraded in this way. */
 export function requireMethod(layout: Pick<ClusterSpec, 'nodes'>, method: UpgradeMethod): void {
   const { rolling, controllers } = capabilitiesOf(layout);
-  const remedy: Text = {
+  const remedy: Remedy = {
     en: 'Choose the method “All at once”, which is “own” in the API.',
     zh: '请选择“停机升级”（API 中为 own）。',
     targets: ['operation upgrade method=own'],

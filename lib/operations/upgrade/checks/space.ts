@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 
 /** Copies and unpacked files take more disk space than their size. */
@@ -30,7 +30,7 @@ export function neededBytes(
   return Math.ceil((zip + (to.unpackedBytes ?? zip * UNPACK_FACTOR) + backup) * MARGIN);
 }
 
-const otherLocation: Text = {
+const otherLocation: Remedy = {
   en: 'Make the backup directory writable, with enough free space. Or choose another directory under Backups → Metadata → “Schedule and location”.',
   zh: '请确保备份目录可写且空间充足，或在“备份”→“元数据”→“定时与位置”中另选目录。',
   targets: ['POST /clusters/{clusterId}/backup-schedule'],

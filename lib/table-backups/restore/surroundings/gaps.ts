@@ -3,7 +3,7 @@ import { dequal } from 'dequal';
 import { joined } from '@/lib/cluster/workloads/words';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { counted, type Text } from '@/lib/core/text';
+import { counted, type Remedy, type Text } from '@/lib/core/text';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';
 import { type RetentionPolicy, setRetentionCall } from '@/lib/protocols/dolphindb/retention';
 import { literal } from '@/lib/protocols/dolphindb/server-jobs';
@@ -152,7 +152,7 @@ function jobGaps(wanted: Wanted, present: Present): Finding[] {
 export const missingUsers = ({ users }: Wanted, present: Present): string[] =>
   users.filter((name) => !present.users?.includes(name));
 
-export const usersRemedy: Text = {
+export const usersRemedy: Remedy = {
   en: 'If the restore point includes users, tick “Also restore users, permissions and function views”, add --with-users to “deck backups restore”, or set includeSettings in the API. Otherwise create them on the Data → Accounts page.',
   zh: '如果恢复点包含用户，请勾选“同时恢复集群中缺少的用户、权限和函数视图”、为“deck backups restore”加上 --with-users，或在 API 中设置 includeSettings；否则请在“数据 → 账户”页创建这些用户。',
   targets: ['operation table-restore includeSettings', 'page accounts'],

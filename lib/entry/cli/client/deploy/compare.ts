@@ -1,7 +1,7 @@
 import { NOT_IN_EFFECT } from '@/lib/cluster/revisions/compare';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
-import { type Text, targetsOf } from '@/lib/core/text';
+import { type Remedy, targetsOf } from '@/lib/core/text';
 import type { Draft } from '@/lib/entry/api/routes/drafts';
 import type { Comparison } from '@/lib/operations/deploy/file/compare';
 import type { Difference } from '@/lib/operations/deploy/file/fields';
@@ -83,7 +83,7 @@ export function differenceLines({ source }: Wanted, { differences }: Existing, {
 }
 
 /** How to change the parts of a deployed cluster that `deck apply` leaves alone. */
-const WAYS: [field: RegExp, way: Text][] = [
+const WAYS: [field: RegExp, way: Remedy][] = [
   [
     /hostKey$/,
     {
@@ -102,7 +102,7 @@ const WAYS: [field: RegExp, way: Text][] = [
   ],
 ];
 
-const ON_DISK: Text = {
+const ON_DISK: Remedy = {
   en: 'An edit on a controller’s disk has no effect. Adopt or restore it under Config → Drift in the web console.',
   zh: '控制节点磁盘上的修改并未生效。请在 Web 控制台的“配置 → 配置漂移”中采纳或还原。',
   targets: ['page drift'],
@@ -111,7 +111,7 @@ const ON_DISK: Text = {
 /** The fields that `deck apply` does not change by themselves. A new host comes with its nodes. */
 export const NOT_APPLIED = /^(installDir|adminPassword|hosts\.\d+(\.hostKey)?)$/;
 
-function remedies({ name, deployed, differences, drift, createdBy }: Existing, file: string): Text[] {
+function remedies({ name, deployed, differences, drift, createdBy }: Existing, file: string): Remedy[] {
   if (!deployed)
     return [
       {
