@@ -1,5 +1,5 @@
 import type { CheckName } from '@/lib/core/cannot-tell';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { RunKind } from '@/lib/state/operation-table';
 
 export const runStatuses = [
@@ -27,7 +27,7 @@ export interface RunError {
   code: string;
   text: Text;
   seen?: string;
-  remedy?: Text;
+  remedy?: Remedy;
   /** See `ErrorFacts`. */
   startCause?: string;
 }

@@ -287,22 +287,3 @@ describe('an unreachable host', () => {
     for (const { remedy } of result.findings) expect(remedy?.en).toContain('maintenance leave');
   });
 });
-
-test('a start deletes a hold file only if nothing owns it, and asks first after a closed upgrade', () => {
-  const held = { aliases: ['controller1'], afterClosedUpgrade: false };
-  expect(stages(plan({ operation: 'start' }, { held }))[0]).toBe('release');
-  const unfinished = [
-    { kind: 'rebuild' as const, title: { en: '', zh: '' }, holds: ['datanode1'], exits: {} },
-  ];
-  expect(stages(plan({ operation: 'start' }, { held }, { ...sound, unfinished }))).not.toContain('release');
-  const { findings } = plan({ operation: 'start' }, { held: { ...held, afterClosedUpgrade: true } });
-  expect(findings).toMatchObject([{ rule: 'START-HOLD-UPGRADE', accept: 'answer' }]);
-});
-
-test('a start asks before it releases a host that missed a restore', () => {
-  const notRestored = hosts.map(({ id }) => id);
-  const held = { aliases: ['controller1'], afterClosedUpgrade: false, notRestored };
-  expect(plan({ operation: 'start' }, { held }).findings).toMatchObject([
-    { rule: 'START-HOLD-RESTORE', accept: 'answer' },
-  ]);
-});

@@ -1,8 +1,6 @@
-import { PassThrough } from 'node:stream';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { point, run, text } from '@/lib/testing/verb-scene';
 import type { Flags } from '../../usage';
-import type { ClientCommand, Context } from '../context';
-import { Output } from '../output';
 import { startOperation } from '../start';
 import { changeAddress } from './change-address';
 import { createBackup } from './create-backup';
@@ -10,19 +8,6 @@ import { operate } from './nodes';
 import { restoreBackup } from './restore-backup';
 import { rollback, upgrade } from './upgrade';
 
-const { isTTY } = process.stderr;
-const wasTerminal = process.stdout.isTTY;
-afterEach(() => {
-  vi.restoreAllMocks();
-  process.stderr.isTTY = isTTY;
-  process.stdout.isTTY = wasTerminal;
-});
-
-const text = (en: string) => ({ en, zh: en });
-const nodes = [
-  { alias: 'up', role: 'datanode', health: 'running' },
-  { alias: 'dead', role: 'datanode', health: 'stopped' },
-];
 const standalone = { draft: { packageId: 'old', spec: { nodes: [{ alias: 'up', role: 'single' }] } } };
 const hazard = {
   rule: 'LOSS',
@@ -33,73 +18,6 @@ const hazard = {
 };
 const blocker = { rule: 'BAD', key: 'BAD', severity: 'error', message: text('Blocked.') };
 const outage = { impact: 'outage', changes: text(''), interrupts: text(''), back: text('') };
-const point = (id: string, condition: string, ...tables: string[]) => ({
-  id,
-  condition,
-  databases: [{ path: 'dfs://m', tables: tables.map((name) => ({ name })) }],
-});
-
-interface Scene {
-  flags?: Flags;
-  review?: object;
-  /** Responses by the last part of their path. */
-  responses?: Record<string, unknown>;
-  /** What the user types on a terminal before it closes. */
-  typed?: string;
-  /** What the user has typed before any question. */
-  ahead?: string;
-  onRequest?: (name: string) => void;
-}
-
-/** Runs a command on the cluster `lab`, and returns the changes that it posted. */
-async function run(
-  command: ClientCommand,
-  words: string[],
-  { flags = {}, review, responses, typed, ahead, onRequest }: Scene = {},
-) {
-  const stdin = Object.assign(new PassThrough(), { isTTY: typed !== undefined, setRawMode: () => stdin });
-  if (ahead) stdin.write(ahead);
-  const answers = typed?.match(/.*\n/g) ?? [];
-  vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin as never);
-  process.stderr.isTTY = stdin.isTTY;
-  process.stdout.isTTY = stdin.isTTY;
-  let printed = '';
-  for (const stream of [process.stdout, process.stderr])
-    vi.spyOn(stream, 'write').mockImplementation((chunk) => {
-      printed += chunk;
-      if (/(\[y\/N\]|>) $/.test(String(chunk))) stdin.push(answers.shift() ?? null);
-      return true;
-    });
-  const steps = [{ key: 's', title: text('Step'), host: 'h1', status: 'succeeded' }];
-  const all: Record<string, unknown> = {
-    nodes,
-    draft: { spec: { nodes } },
-    review: { title: text('Review'), findings: [], ...review },
-    start: { state: 'started', runId: 'r1' },
-    r1: { status: 'succeeded', stages: [{ key: 'stop@h1', steps }] },
-    'restore-points': [
-      point('p3', 'verified', 'b'),
-      point('p2', 'damaged', 'a', 'b'),
-      point('p1', 'verified', 'a', 'b'),
-    ],
-    ...responses,
-  };
-  const get = async (path: string) => {
-    const name = path.split('/').at(-1) ?? '';
-    onRequest?.(name);
-    return all[path] ?? all[name];
-  };
-  const posts: [string, object][] = [];
-  const post = async (path: string, body = {}) => {
-    if (!path.endsWith('review'))
-      posts.push([path.replace(/^\/clusters\/c\/(operations\/)?|\/start$/g, ''), body]);
-    return path.endsWith('policies') ? { id: 'new' } : get(path);
-  };
-  const api = { get, list: get, post, cluster: async () => ({ id: 'c', name: 'lab' }) };
-  const context = { api, flags, out: new Output(false, 'en'), args: ['lab', ...words] };
-  const result = await command('lab', context as unknown as Context).catch((error: unknown) => error);
-  return { result, posts, printed };
-}
 
 const refused = (name: string): object => ({ result: { name }, posts: [] });
 
