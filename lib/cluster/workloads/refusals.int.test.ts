@@ -6,13 +6,17 @@ import * as clusters from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors';
 import * as accepted from '@/lib/runs/accepted';
 import { combineHooks } from '@/lib/runs/hooks';
+import * as observations from '@/lib/runs/observations';
 import { outcome } from '@/lib/testing/outcome';
 import { absentNode, replying, scriptedContext } from '@/lib/testing/stubs';
 import * as afterStart from './after-start';
 import * as groups from './await-groups';
 import * as beforeStop from './before-stop';
 import * as downtimes from './downtimes';
+import { inventoryFindings } from './findings';
+import { itemsOf } from './items';
 import * as missing from './missing';
+import { pausedLosses } from './paused-losses';
 import * as read from './read';
 import { workHooks } from './run-hooks';
 
@@ -57,4 +61,28 @@ test.each([
   const before = async (step: object) => hooks.before?.(step as never)?.(scriptedContext());
   await before(stop);
   expect(await outcome(before(gate))).toBe(expected);
+});
+
+test('rows that appear before a stop pause the run, and its resume must accept them', async () => {
+  const stop = { key: 'stop' };
+  const plan = { stages: [] };
+  const withRows = { ...work, shared: [{ name: 'orders', rows: 500 }] };
+  replying(downtimes, 'downtimesOf').mockReturnValue([{ steps: [stop], nodes: [node] }]);
+  replying(clusters, 'resolveCluster', cluster);
+  replying(beforeStop, 'prepareStop', [withRows]);
+  replying(accepted, 'acceptedFor', []);
+  const accept = replying(accepted, 'accept');
+  const saved = replying(observations, 'saveObservation');
+  const findingsOf = async (_, works) => works.flatMap((each) => inventoryFindings('dn1', itemsOf(each, [])));
+  const hooks = combineHooks([workHooks(findingsOf)(plan as never, () => false)]);
+  expect(await hooks.before?.(stop as never)?.(scriptedContext())).toMatchObject({ code: 'WORK-NEW' });
+  expect(accept.mock.calls.flatMap(([, tokens]) => tokens)).toEqual([]);
+
+  replying(observations, 'observation', saved.mock.calls[0][2]);
+  const asked = (pending: object[]) => pausedLosses({ ...scriptedContext(), plan, pending } as never);
+  const reads = replying(read, 'readBeforeStop', [withRows]);
+  expect(await asked([stop])).toMatchObject([{ rule: 'WORK-LOSS', covers: ['orders'], deletes: 'rows' }]);
+  expect(await asked([])).toEqual([]);
+  reads.mockResolvedValue([work]);
+  expect(await asked([stop])).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import type { Text } from '@/lib/core/text';
+import { losesRows, notePausedLosses } from './paused-losses';
 import 'server-only';
 import pMap from 'p-map';
 import { collectEvidence, startError } from '@/lib/cluster/installations/process/start-failure';
@@ -41,8 +42,8 @@ function appeared(findings: Finding[]): AppError {
     en: `Deck paused the run before a stop, because it found work that the review did not show.\n${list.en}`,
     zh: `发现了确认操作时未列出的业务，Deck 已在停止节点前暂停任务。\n${list.zh}`,
     remedy: {
-      en: 'Follow the advice above first: “Resume” accepts all of this and stops the node. After a configuration change, start the operation again instead.',
-      zh: '请先按上述建议处理：点击“继续”即表示接受全部影响并停止节点。若修改了配置，请重新发起操作。',
+      en: 'Follow the advice above first: “Resume” accepts all of this and stops the node, and asks again only if rows would be lost. After a configuration change, start the operation again instead.',
+      zh: '请先按上述建议处理：点击“继续”即表示接受全部影响并停止节点，仅在会丢失数据时再次询问。若修改了配置，请重新发起操作。',
       targets: ['POST /runs/{runId}/resume'],
     },
   });
@@ -146,7 +147,8 @@ class WorkHooks implements RunHooks {
         (each) => isQuestion(each) && !isAccepted(each, accepted),
       );
       if (open.length > 0) {
-        await accept(ctx.runId, tokensOf(open));
+        await accept(ctx.runId, tokensOf(open.filter((each) => !losesRows(each))));
+        if (open.some(losesRows)) await notePausedLosses(ctx.runId, open.filter(losesRows));
         return appeared(open);
       }
       this.unread.push(

@@ -159,6 +159,9 @@ test('one cluster’s role, freeze or approval holds back all, and only one of t
     examineIntent({ kind, input: { clusterId, host } }, limited);
   await expect(alone('maintenance-enter', first)).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
   expect((await alone('maintenance-enter', second)).plan.stages).not.toEqual([]);
+  const dry = client({ 'dry-run': true });
+  expect(await maintenance('enter')(first, dry), dry.stderr.join('\n')).toBe(0);
+  expect(dry.stdout.join('\n')).toMatch(/^\[check\] The nodes would start again.*^\[needed\] Stop /ms);
   const flags = { confirm: first, wait: true };
   await expect(maintenance('enter')(first, client({ yes: true }))).rejects.toMatchObject(
     failed('MAINTENANCE-CONFIRM', `--confirm ${first}`),
