@@ -24,6 +24,14 @@ test('the typed name confirms what is routine, and each hazard needs its own tic
   expect(whyNotYet(review, { ...typed, ticked: hazards.map(tickOf) })).toBeUndefined();
 });
 
+test('a word that only the console asks for accepts the routine findings', () => {
+  const review = { findings: [routine], word: 'demo' };
+  const openWith = (word: string) =>
+    openQuestions([routine], givenConsent(review, { ...noConsent, word }), 'demo');
+  expect(openWith('demo')).toEqual([]);
+  expect(openWith('other')).toHaveLength(1);
+});
+
 test('one tick for a cause sends the key and fingerprint of each of its findings', () => {
   const missing = (alias: string, stake = alias) =>
     finding.error('WORK-PLUGIN-FILES', {

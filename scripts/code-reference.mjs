@@ -12,6 +12,12 @@ const NOTES = 'scripts/code-notes.json';
 const REMEDIES = 'lib/core/remedies';
 const SERVER_CODES = 'lib/core/diagnosis/error-codes.json';
 
+/** The review itself says how to confirm, so a question needs a remedy only if there is advice to give. */
+const FOR_QUESTIONS = {
+  en: 'Read the review, and confirm only if you agree with it.',
+  zh: '请阅读检查结果，核实无误后再确认。',
+};
+
 const PAGES = {
   en: {
     file: 'docs/reference/codes.md',
@@ -31,10 +37,6 @@ const PAGES = {
 const escaped = (text) =>
   text.replace(/\s+/g, ' ').replace(/(`[^`]+`)|[\\`*_<[]/g, (sign, span) => span ?? `\\${sign}`);
 
-/** A dialog's prompt to type a name is not advice, so the code's general remedy is shown instead. */
-const withoutPrompt = (entry) =>
-  /^To confirm, type the cluster name/.test(entry.remedy?.en ?? '') ? { ...entry, remedy: undefined } : entry;
-
 /** Lists files without git, which a build from a source archive does not have. */
 const filesIn = (...folders) =>
   folders
@@ -51,7 +53,7 @@ function allCodes() {
   const server = Object.values(JSON.parse(textOf(SERVER_CODES))).filter(({ code }) => code);
   const found = [
     ...notes,
-    ...codesIn(new Map(sourceFiles().map((file) => [file, textOf(file)]))).map(withoutPrompt),
+    ...codesIn(new Map(sourceFiles().map((file) => [file, textOf(file)]))),
     ...server.map(({ code, cause, remedy }) => ({ code, message: cause, remedy })),
   ];
   const codes = new Map(found.map(({ code }) => [code, []]).sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -84,8 +86,13 @@ export function codeSection(code, entries, generalRemedy, locale) {
   return [`## ${code}`, items.join('\n'), ...(shared ? general.map(advice) : [])].join('\n\n');
 }
 
+const generalOf = (code, codes, remedies) =>
+  remedies[code] ?? (codes.get(code).every(({ isQuestion }) => isQuestion) ? FOR_QUESTIONS : undefined);
+
 function page(codes, remedies, locale) {
-  const sections = [...codes].map(([code, entries]) => codeSection(code, entries, remedies[code], locale));
+  const sections = [...codes].map(([code, entries]) =>
+    codeSection(code, entries, generalOf(code, codes, remedies), locale),
+  );
   return `${[PAGES[locale].head, ...sections].join('\n\n')}\n`;
 }
 
@@ -94,7 +101,8 @@ export function remedyFaults(codes, remedies) {
   const hasOwn = (code) => codes.get(code).some(({ remedy }) => remedy);
   const allHaveOwn = (code) =>
     hasOwn(code) && remediesByMessage(codes.get(code), 'en').every(([, own]) => own.length > 0);
-  const hasGeneral = (code) => Object.keys(PAGES).every((locale) => remedies[code]?.[locale]?.trim());
+  const hasGeneral = (code) =>
+    Object.keys(PAGES).every((locale) => generalOf(code, codes, remedies)?.[locale]?.trim());
   return [
     ...[...codes.keys()]
       .filter((code) => !hasOwn(code) && !hasGeneral(code))

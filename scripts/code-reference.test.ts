@@ -20,6 +20,12 @@ test('every error code needs a remedy in both languages, and unneeded entries in
   ]);
 });
 
+test('a code needs no remedy if all its messages are questions', () => {
+  const question = { message, isQuestion: true };
+  expect(remedyFaults(new Map([['A-B', [question]]]), {})).toEqual([]);
+  expect(remedyFaults(new Map([['A-B', [question, { message }]]]), {})).toHaveLength(1);
+});
+
 test('an error code’s section ends with its remedy from the remedy list', () => {
   expect(codeSection('A-B', [{ message }], remedy, 'zh')).toBe(
     '## A-B\n\n- 已停止。\n\n**处理方法：** 请启动。',

@@ -32,7 +32,8 @@ function variantIn(refs, reading) {
   if (!message) return [];
   const named = refs.map((each) => sentenceOf(member(each, 'remedy', { ...reading, isText: true }), reading));
   // Some helpers take the message and the remedy as separate arguments.
-  return [{ message, remedy: named.find(Boolean) ?? others.at(-1) }];
+  const isQuestion = refs.some((each) => member(each, 'accept', reading));
+  return [{ message, remedy: named.find(Boolean) ?? others.at(-1), ...(isQuestion && { isQuestion }) }];
 }
 
 /** Returns the expressions that hold the sentences of a code: the other arguments of its call, or its object. */
@@ -67,7 +68,7 @@ function variantsAt(ref, code, trail = []) {
   if (further.length === 0) return here;
   // A helper may add the remedy that it was given after it has built the finding.
   const adviceFor = ({ en }) => here.find(({ message }) => message.en === en)?.remedy;
-  return further.map(({ message, remedy }) => ({ message, remedy: remedy ?? adviceFor(message) }));
+  return further.map((each) => ({ ...each, remedy: each.remedy ?? adviceFor(each.message) }));
 }
 
 /** In a message, "… …" reads as one value. A remedy keeps both, as they may be arguments of a command. */
@@ -90,10 +91,10 @@ export function codesIn(sources) {
       .nodes.filter(isCode)
       .flatMap((node) => {
         const code = node.value;
-        const variants = variantsAt({ node, args: new Map() }, code).map(({ message, remedy }) => ({
+        const variants = variantsAt({ node, args: new Map() }, code).map(({ message, ...rest }) => ({
           code,
           message: readable(message, file),
-          remedy,
+          ...rest,
         }));
         const distinct = new Map(variants.map((each) => [JSON.stringify(each), each]));
         return distinct.size > 0 ? [...distinct.values()] : [{ code }];

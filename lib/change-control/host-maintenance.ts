@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { fullAccess, roleOn } from '@/lib/core/access';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError, findingOf, refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids, isRoutine } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { type ClusterOnHost, hostMaintenance } from '@/lib/operations/maintenance/host-state';
 import { needsEveryCluster } from '@/lib/operations/maintenance/role';
@@ -96,9 +96,7 @@ export async function reviewHostMaintenance(request: HostRequest, user: Actor): 
   const clusters: HostReview['clusters'] = [];
   for (const { clusterId, name, subject, actor, busy } of parts) {
     const review = await reviewSubject(subject, actor, startTimeOf(request.startAt));
-    const findings = [...busy, ...review.findings].map((each) =>
-      isRoutine(each) && each.accept === 'word' ? { ...each, remedy: undefined } : each,
-    );
+    const findings = [...busy, ...review.findings];
     clusters.push({ clusterId, name, review: { ...review, findings, word: review.word && host } });
   }
   const basis = jointBasis(parts.map(({ subject }) => subject));

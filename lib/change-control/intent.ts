@@ -6,7 +6,7 @@ import { forRole } from '@/lib/core/cannot-tell-findings';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { tokensOf, wordFor } from '@/lib/core/consent';
 import { refusalOf } from '@/lib/core/errors';
-import { forbids, isQuestion } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/finding';
 import { requireMaintenanceRole } from '@/lib/operations/maintenance/role';
 import {
   type Consent,
@@ -191,13 +191,8 @@ export function storedReview(
 ): StoredReview {
   // Operations that show file differences or consequences all use these two names.
   const { diffs = [], meaning } = (review.shown ?? {}) as Partial<StoredReview>;
-  // The remedy of such a finding asks for a confirmation, which the requester has given.
-  const why = { en: 'The requester confirmed this.', zh: '申请人已确认此项。' };
-  const findings = review.findings.map((each) =>
-    isQuestion(each) ? { ...each, why: each.why ?? why, remedy: undefined } : each,
-  );
   return {
-    findings,
+    findings: review.findings,
     summary: review.summary,
     stages: review.stages,
     diffs,

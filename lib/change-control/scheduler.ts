@@ -1,10 +1,10 @@
 import 'server-only';
-import { factsChanged } from '@/lib/cluster/records/typed-name';
 import { tokensOf, unapproved } from '@/lib/core/consent';
 import { AppError, isAppError, isDatabaseCode, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import type { RoleName } from '@/lib/core/roles';
 import { singleton } from '@/lib/core/singleton';
+import { factsChanged } from '@/lib/operations/review/refusal';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';

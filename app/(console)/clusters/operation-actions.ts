@@ -5,7 +5,7 @@ import { Consent, PageOptions } from '@/lib/change-control/schemas';
 import { reviewOperation, startFromPage } from '@/lib/change-control/start';
 import { defineAction } from '@/lib/identity/auth/action';
 import { dryRun, type Operation } from '@/lib/operations/operation';
-import { consoleConsent, consoleReview } from '@/lib/operations/review/console-word';
+import { consoleReview } from '@/lib/operations/review/console-word';
 import { requireReach } from '@/lib/operations/review/reach';
 import { type Kind, operations } from '@/lib/registry/kinds';
 
@@ -40,9 +40,6 @@ export const dryRunOperationAction = defineAction(
 export const beginOperationAction = defineAction(
   'operator',
   Asked.extend({ ...PageOptions.shape, consent: Consent }),
-  async ({ kind, input, ...options }, { actor }) => {
-    const consent = await consoleConsent({ kind, input }, options.consent);
-    return startFromPage({ kind, input }, { ...options, consent }, actor);
-  },
+  ({ kind, input, ...options }, { actor }) => startFromPage({ kind, input }, options, actor),
   { ...onCluster, exempt: 'request' },
 );

@@ -38,12 +38,12 @@ export function whyNotYet({ findings, word }: Asked, consent: Consent): Text | u
   return { en: `Type ${word} first.`, zh: `请先输入 ${word}。` };
 }
 
-/** Returns the consent to send. */
-export function givenConsent({ findings }: Asked, { routine, ticked, word }: Consent): GivenConsent {
-  const keyed = findings.filter((each) =>
+/** Returns the consent to send. The typed word takes the place of the routine tick. */
+export function givenConsent(review: Asked, { routine, ticked, word }: Consent): GivenConsent {
+  const keyed = review.findings.filter((each) =>
     isRoutine(each) ? needsToken(each) : ticked.includes(tickOf(each)),
   );
-  return { accepted: tokensOf(keyed), routine, word };
+  return { accepted: tokensOf(keyed), routine: routine || word === review.word, word };
 }
 
 export interface Ticks {
@@ -136,10 +136,7 @@ export function HazardFields({ hazards, ticks, title, ...controls }: HazardProps
                 >
                   {t(isAnswer ? message : { en: 'I accept this risk.', zh: '我接受此风险。' })}
                 </CheckboxField>
-                {/* Skip a remedy that only says to tick this box. */}
-                {isAnswer && remedy && !remedy.targets?.includes('field consent.accepted') ? (
-                  <p className="ml-5 text-[13px]">→ {t(remedy)}</p>
-                ) : null}
+                {isAnswer && remedy ? <p className="ml-5 text-[13px]">→ {t(remedy)}</p> : null}
               </div>
             ) : null}
           </div>

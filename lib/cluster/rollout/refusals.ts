@@ -1,5 +1,4 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { AppError } from '@/lib/core/errors';
 import { asked, type Finding } from '@/lib/core/finding';
 import { majorityOf } from '@/lib/core/majority';
@@ -59,21 +58,19 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
-      en: 'First start the nodes that hold the other replicas of the affected chunks. Or, if you accept that these chunks will be unavailable, type the review’s confirmation text.',
-      zh: '请先启动这些 chunk 的其他副本所在的节点。若可以接受这些 chunk 暂时无法读写，请输入确认文字。',
-      targets: ['field consent.word'],
+      en: 'First start the nodes that hold the other replicas of the affected chunks.',
+      zh: '请先启动这些 chunk 的其他副本所在的节点。',
     },
   });
 }
 
 /** Returns the confirmation for stopping the whole cluster. */
-export function fullStopRefusal({ name, spec }: { name: string; spec: ClusterSpec }): Finding {
-  if (isStandalone(spec)) return asked(downtimeNotice(), { accept: 'word', remedy: typeName(name) });
+export function fullStopRefusal({ spec }: { spec: ClusterSpec }): Finding {
+  if (isStandalone(spec)) return asked(downtimeNotice(), { accept: 'word' });
   return finding.warning('OPERATE-CONFIRM', {
     en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until the cluster is running again.',
     zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。集群重新运行之前，客户端无法读写数据。',
     accept: 'word',
-    remedy: typeName(name),
   });
 }
 

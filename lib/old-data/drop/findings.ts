@@ -91,9 +91,8 @@ function confirmation(loss: Loss, { tables }: Selection, before: string): Findin
     covers: [fingerprintOf(tables)],
     deletes: deletesOf(loss),
     remedy: {
-      en: 'Type the database’s path to confirm. If one of these partitions has been written or added since your review, that confirmation no longer counts.',
-      zh: '请输入数据库路径以确认。若在您检查之后这些分区有写入或新增，之前的确认即失效。',
-      targets: ['field consent.word'],
+      en: 'If one of these partitions is written or added after your review, your confirmation no longer counts.',
+      zh: '若在您检查之后这些分区有写入或新增，之前的确认即失效。',
     },
   });
 }

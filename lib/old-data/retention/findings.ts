@@ -69,9 +69,8 @@ function confirmation(database: string, change: RetentionChange, loss: Loss): Fi
     ],
     deletes: deletesOf(loss),
     remedy: {
-      en: 'Check that no table needs older data. Then type the database’s path to confirm.',
-      zh: '请确认所有表都不再需要更早的数据，然后输入数据库路径以确认。',
-      targets: ['field consent.word'],
+      en: 'Check that no table needs older data.',
+      zh: '请确认所有表都不再需要更早的数据。',
     },
   });
 }

@@ -1,7 +1,6 @@
 import 'server-only';
 import { clusterDestroyed, destroyedOf, mayRemove } from '@/lib/cluster/records/destroyed';
 import { deleteProbeNotes } from '@/lib/cluster/records/probe-notes';
-import { requireName } from '@/lib/cluster/records/typed-name';
 import { changeLock } from '@/lib/core/change-lock';
 import { AppError } from '@/lib/core/errors';
 import { forgetDedicatedUsers } from '@/lib/inventory/hosts/dedicated-user';
@@ -28,7 +27,11 @@ export async function deleteCluster(
   if (!destroyed && isIdle) await requireNodesStopped(id);
   await db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUniqueOrThrow({ where: { id } });
-    requireName('CLUSTER-CONFIRM', cluster.name, typed);
+    if (typed !== cluster.name)
+      throw new AppError('CLUSTER-CONFIRM', {
+        en: `The confirmation does not match the cluster’s name, “${cluster.name}”.`,
+        zh: `确认文字与集群名称 ${cluster.name} 不一致。`,
+      });
     const active = await tx.run.count({ where: { clusterId: id, status: { in: activeStatuses } } });
     if (active > 0) {
       throw new AppError('CLUSTER-BUSY', {

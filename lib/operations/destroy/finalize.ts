@@ -3,7 +3,6 @@ import { posix } from 'node:path';
 import { readMarker } from '@/lib/cluster/installations/marker';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostAction, longRunning, runCheck } from '@/lib/cluster/installations/remote';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { shell } from '@/lib/core/commands/quote';
 import { digestOf } from '@/lib/core/digest';
 import { forbids } from '@/lib/core/finding';
@@ -118,16 +117,16 @@ export const finalizeDestroy: Operation<DestroyInput, Inspected<AsideArgs>, List
       : { hosts: [], paths: [], findings: [nothingAside] };
   },
   show: ({ facts }) => listedOf(facts),
-  validate({ cluster: { name }, facts: { findings, paths } }) {
+  validate({ facts: { findings, paths } }) {
     if (findings.some(forbids)) return findings;
     const loss = finding.warning('DESTROY-DELETE', {
       en: `Deck permanently deletes ${totalOf(paths)} of files, including all tables of this cluster. Its backups stay.`,
       zh: `Deck 将永久删除 ${totalOf(paths)} 文件，包括该集群的全部库表。备份会保留。`,
       accept: 'word',
-      covers: [digestOf(paths.map(({ host, path }) => `${host}:${path}`))],
+      // With their sizes, because another destroy of this cluster sets aside the same paths.
+      covers: [digestOf(paths)],
       deletes: 'rows',
       seen: listText(paths),
-      remedy: typeName(name),
     });
     return [...findings, loss];
   },

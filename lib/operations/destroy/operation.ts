@@ -1,7 +1,6 @@
 import 'server-only';
 import { agentsOf, controllersOf } from '@/lib/cluster/records/layout';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -87,7 +86,6 @@ export const destroy: Operation<DestroyInput, DestroyFacts, Listed> = {
       accept: 'word',
       routine: true,
       seen: listText(paths),
-      remedy: typeName(name),
     });
     return [...findings, confirm];
   },

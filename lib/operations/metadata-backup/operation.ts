@@ -2,7 +2,6 @@ import 'server-only';
 import { z } from 'zod';
 import type { BackupLocationArgs } from '@/lib/cluster/backup-files/args';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { allNodes } from '@/lib/cluster/rollout/steps';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
@@ -187,14 +186,13 @@ export const backup = (kind: Kind): Operation<TakeRequest, TakeFacts> => ({
   plan: (it) => takeStages(it, kind),
 });
 
-const goesFor = (name: string, { id, places }: ListedBackup) =>
+const goesFor = ({ id, places }: ListedBackup) =>
   finding.warning('BACKUP-TYPED', {
     en: 'Deck will delete the backup’s files from all hosts.',
     zh: '将从所有主机删除备份文件。',
     accept: 'word',
     covers: [digestOf([id, ...places.map(({ hostId, path }) => [hostId, path])])],
     deletes: 'copies',
-    remedy: typeName(name),
   });
 
 /** Deletes a backup that no upgrade or restore needs. */
@@ -223,6 +221,6 @@ export const remove: Operation<One, { backup: ListedBackup; needed: Finding[] }>
     backup: await onKnownHosts(await getBackup(id, input.id)),
     needed: await neededBy(id, input.id),
   }),
-  validate: ({ cluster, facts }) => [...facts.needed, goesFor(cluster.name, facts.backup)],
+  validate: ({ facts }) => [...facts.needed, goesFor(facts.backup)],
   plan: ({ cluster, facts }) => deleteStages(cluster.id, facts.backup),
 };

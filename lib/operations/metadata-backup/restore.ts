@@ -13,7 +13,6 @@ import type { BackupManifest } from '@/lib/cluster/backup-files/manifest';
 import type { BackupView } from '@/lib/cluster/backup-files/types';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { settleStage } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { heldStopStages, releaseStage } from '@/lib/cluster/rollout/stop-stages';
@@ -130,7 +129,7 @@ function otherVersion({ facts: { backup, version } }: It): Finding[] {
 }
 
 /** Warns that a restore loses data, since a backup holds no rows. */
-function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
+function losses({ facts: { backup } }: It): Finding[] {
   const at = backup.createdAt.slice(0, 16).replace('T', ' ');
   const loses = finding.warning('RESTORE-LOSES', {
     en: `All changes made to rows, tables, accounts, passwords, permissions and jobs since ${at} UTC will be lost.`,
@@ -140,7 +139,6 @@ function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
       en: `This backup contains metadata, not table rows. When you restore it, rows written after the backup remain on disk. The restored metadata has no record of those rows, so queries cannot find them. ${enginesStay.en}`,
       zh: `该备份只含元数据，不含表数据。备份之后写入的数据仍留在磁盘上，但恢复后的元数据中没有这些数据的记录，因此无法查询到。${enginesStay.zh}`,
     },
-    remedy: typeName(name),
   });
   const apart = finding.warning('RESTORE-MOMENTS', {
     en: 'This backup was taken while the cluster was running. Each node’s files were copied at a slightly different time, so chunks that were being written during the backup may be missing.',
@@ -174,7 +172,6 @@ function validate(it: It): Finding[] {
     zh: `恢复期间集群不可用。Deck 将依次停止集群、备份当前状态、恢复文件（最多 ${size}），再启动集群。`,
     accept: 'word',
     routine: true,
-    remedy: typeName(cluster.name),
   });
   const drift = finding.info('RESTORE-DRIFT', {
     en: 'The restore undoes configuration changes made after the backup. Deck will list the undone changes on the Config tab under Drift, where you can apply them again.',

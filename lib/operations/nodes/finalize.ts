@@ -3,7 +3,6 @@ import { z } from 'zod';
 import { inspectDirectory } from '@/lib/cluster/installations/marker';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { CarryNodeArgs } from '@/lib/cluster/rollout/node-change-args';
 import { lastRebuild } from '@/lib/cluster/storage/last-rebuild';
 import { shell } from '@/lib/core/commands/quote';
@@ -146,12 +145,12 @@ const unreached = (move: CarryNodeArgs) =>
     seen: pathsLeft(move).join('\n'),
   });
 
-const doubtful = (alias: string) =>
+const doubtful = (alias: string, covers: string[]) =>
   finding.error('MOVE-LAST-COPY', {
     en: `The data that ${alias} left on its old host may be the only copy, because the move was not verified, the node has since been removed, or a host has been rebuilt. I confirm that I no longer need the data on the old host.`,
     zh: `${alias} 在迁移后已被移出集群、迁移未通过核对或此后重建过主机，因此原主机上的数据可能是仅存的一份。我确认不再需要原主机上的数据。`,
     accept: 'answer',
-    covers: [alias],
+    covers,
     deletes: 'rows',
     alias,
   });
@@ -225,9 +224,11 @@ export const finalizeMoves: Operation<z.infer<typeof Input>, Facts> = {
           zh: '没有需要确认完成的迁移：原主机上没有待删除的旧数据。',
         }),
       ];
-    const locations = moves.flatMap((move) =>
-      move.reached ? pathsLeft(move).map((path) => `${move.from.address}:${path}`) : [],
-    );
+    const locationsOf = (some: typeof moves): string[] =>
+      some.flatMap((move) =>
+        move.reached ? pathsLeft(move).map((path) => `${move.from.address}:${path}`) : [],
+      );
+    const locations = locationsOf(moves);
     const isIn = (alias: string) => cluster.spec.nodes.some((node) => node.alias === alias);
     const unsure = new Set(
       moves.flatMap(({ alias, reached, proven }) => (reached && !(proven && isIn(alias)) ? [alias] : [])),
@@ -240,11 +241,12 @@ export const finalizeMoves: Operation<z.infer<typeof Input>, Facts> = {
       deletes: 'copies',
       routine: true,
       seen: locations.join('\n'),
-      remedy: typeName(cluster.name),
     });
     return [
       ...health,
-      ...[...unsure].map(doubtful),
+      ...[...unsure].map((alias) =>
+        doubtful(alias, locationsOf(moves.filter((move) => move.alias === alias))),
+      ),
       ...moves.filter(({ reached }) => !reached).map(unreached),
       ...(locations.length > 0 ? [harm] : []),
     ];

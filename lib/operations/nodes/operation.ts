@@ -9,7 +9,6 @@ import { isNew } from './steps';
 import { setupSummary } from './summary';
 import 'server-only';
 import { confirmJoining } from '@/lib/cluster/installations/sessions/confirm-account';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -62,7 +61,7 @@ interface Shown {
 }
 
 /** Requires confirmation for changes that must not happen by accident. */
-function confirmations({ cluster: { spec, name }, nodeChange }: SetupFacts): Finding[] {
+function confirmations({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] {
   const stopped = changeMethod(spec, nodeChange).way === 'full-stop';
   if (!stopped && nodeChange.remove.length === 0) return [];
   const message = stopped
@@ -71,14 +70,7 @@ function confirmations({ cluster: { spec, name }, nodeChange }: SetupFacts): Fin
         en: `This change will remove ${nodeChange.remove.join(', ')} from the cluster.`,
         zh: `将从集群中移除：${nodeChange.remove.join('、')}。`,
       };
-  return [
-    finding.warning('SETUP-CONFIRM', {
-      ...message,
-      accept: 'word',
-      routine: true,
-      remedy: typeName(name),
-    }),
-  ];
+  return [finding.warning('SETUP-CONFIRM', { ...message, accept: 'word', routine: true })];
 }
 
 const bothWays = finding.error('SETUP-FINISH-OR-REVERT', {

@@ -1,5 +1,4 @@
 // On a sound cluster, downtime follows from the layout, and the cluster's name confirms all of it.
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { type Finding, isHazard } from '@/lib/core/finding';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
@@ -37,14 +36,7 @@ export function withLayoutDowntime(
     outlook.state.nodes.filter(isEssential).every(serves);
   return findings.map((each) =>
     isHazard(each) && isOfLayout(each)
-      ? {
-          ...each,
-          severity: 'warning',
-          accept: 'word',
-          routine: true,
-          word: name,
-          remedy: typeName(name),
-        }
+      ? { ...each, severity: 'warning', accept: 'word', routine: true, word: name, remedy: undefined }
       : each,
   );
 }

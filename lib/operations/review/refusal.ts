@@ -1,18 +1,30 @@
-import { factsChanged, reviewAgain } from '@/lib/cluster/records/typed-name';
-import { joined } from '@/lib/cluster/workloads/words';
 import { type Consent, isCovered, openQuestions, outdatedTokens, stakesIn } from '@/lib/core/consent';
-import { type AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors';
 import { type Finding, forbids, type Question } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
-import { codeIsNotEnough } from './words';
+import { codeIsNotEnough, sentences } from './words';
+
+/** A question’s own remedy is only advice. This says how to confirm. */
+const reviewAgain = {
+  en: 'Review the operation again and confirm it. In the API, send `consent`. On the command line, use --yes or --confirm, and --accept for each hazard.',
+  zh: '请重新检查并确认该操作。通过 API 调用时请提供 `consent`；在命令行中请使用 --yes 或 --confirm，并用 --accept 逐项接受风险。',
+};
+
+/** Refuses a confirmation of other facts. The code stays the finding's, which scripts rely on. */
+export const factsChanged = ({ rule, message, seen }: Finding): AppError =>
+  new AppError(rule, {
+    en: 'Nothing was deleted or changed, because the facts have changed since the review.',
+    zh: '检查之后情况已发生变化，因此未删除或更改任何内容。',
+    seen: [message.en, seen].filter(Boolean).join('\n'),
+    remedy: {
+      en: 'Review the operation again, and confirm what it shows now. If clients keep writing to this data, stop them first.',
+      zh: '请重新检查该操作，并确认其当前显示的内容。如有客户端持续写入这些数据，请先停止写入。',
+    },
+  });
 
 function remedyOf(item: Question, consent: Consent): Text {
   if (consent.accepted.includes(item.rule) && !isCovered(item, consent, undefined)) return codeIsNotEnough;
-  const { remedy, accept, routine } = item;
-  // A hazard's own remedy names only the typed word, which is not enough.
-  return remedy && accept === 'word' && !routine
-    ? joined([remedy, reviewAgain], ' ', '')
-    : (remedy ?? reviewAgain);
+  return item.remedy && item.accept !== 'word' ? item.remedy : sentences(item.remedy, reviewAgain);
 }
 
 /** Returns the error for a review's blockers and unaccepted questions, if it has any. `name` is the cluster's. */

@@ -102,7 +102,7 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
 }
 
 /** Describes what happens to the running nodes. */
-function stopFinding(name: string, { method, replaced }: Rest): Finding {
+function stopFinding({ method, replaced }: Rest): Finding {
   const note = (message: Text, why: Text) => finding.info('UPGRADE-REST', { ...message, why });
   if (method === 'rolling')
     return note(
@@ -121,7 +121,6 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
       },
     );
   return wantsName(
-    name,
     { en: 'The whole cluster will be stopped', zh: '将停止整个集群', routine: true },
     {
       en: 'Deck stops all running nodes again before it runs the remaining upgrade steps.',
@@ -150,7 +149,7 @@ export const continueUpgrade: Operation<OfUpgrade, Rest> = {
     ...(facts.method === 'rolling' ? replanFindings(cluster, facts.seen) : []),
     // Stopped nodes cannot be queried, and the user answered the questions when the upgrade began.
     ...pluginChecks(facts.plugins, facts.method === 'script-online').filter((each) => !isQuestion(each)),
-    stopFinding(cluster.name, facts),
+    stopFinding(facts),
   ],
   plan: (it) =>
     stagesOf({

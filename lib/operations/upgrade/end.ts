@@ -50,7 +50,7 @@ function hostOf(view: UpgradeView, at: InstallationFacts): EndHost {
   };
 }
 
-function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] {
+function validate({ facts: { view, hosts } }: It): Finding[] {
   if (view.untouched)
     return [
       finding.info('UPGRADE-END', {
@@ -61,7 +61,6 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
   const held = hosts.filter(({ error }) => error);
   return [
     wantsName(
-      name,
       {
         en: 'Deck leaves the hosts as they are now. You will no longer be able to resume or roll back this upgrade.',
         zh: '各主机保持现状。此后您将无法继续或回退本次升级。',

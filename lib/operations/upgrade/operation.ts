@@ -1,7 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { AppError } from '@/lib/core/errors';
 import { type Finding, isQuestion, type Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -67,13 +66,8 @@ export const stagesOf = (input: UpgradeInput): PlanStage[] =>
   input.method === 'rolling' ? rollingStages(input) : upgradeStages(input);
 
 /** Builds a finding that the user accepts by typing the cluster name. */
-export const wantsName = (name: string, message: Text & Pick<Question, 'routine'>, why?: Text) =>
-  finding.warning('UPGRADE-CONFIRM', {
-    ...message,
-    accept: 'word',
-    ...(why && { why }),
-    remedy: typeName(name),
-  });
+export const wantsName = (message: Text & Pick<Question, 'routine'>, why?: Text) =>
+  finding.warning('UPGRADE-CONFIRM', { ...message, accept: 'word', ...(why && { why }) });
 
 async function gatherFacts(
   cluster: ResolvedCluster,
@@ -106,7 +100,7 @@ async function gatherFacts(
 }
 
 function validate({ cluster, input: { method }, facts }: It): Finding[] {
-  const { name, containerized = false } = cluster;
+  const { containerized = false } = cluster;
   const { seen, rolling } = facts;
   const runtime = runtimeChecks({ containerized, image: facts.package.image ?? false, method });
   const files = [
@@ -120,7 +114,6 @@ function validate({ cluster, input: { method }, facts }: It): Finding[] {
       ...checkRolling(seen, rolling),
       ...files,
       wantsName(
-        name,
         rollingRules.factor(rolling).length > 0
           ? {
               en: 'While a host is being upgraded, its clients are disconnected, and writes can fail in the whole cluster.',
@@ -139,7 +132,6 @@ function validate({ cluster, input: { method }, facts }: It): Finding[] {
     ...checkUpgrade(seen, scriptModeOf(method)),
     ...files,
     wantsName(
-      name,
       seen.standalone
         ? { en: 'The server is unavailable during the upgrade.', zh: '升级期间该节点不可用。', routine: true }
         : {

@@ -9,7 +9,6 @@ import {
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import type { Workload } from '@/lib/cluster/workloads/types';
 import type { Finding } from '@/lib/core/finding';
@@ -143,17 +142,15 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
   return { upgrade, backup, ...(await evidenceOf(upgrade, cluster)) };
 }
 
-const mixes = (name: string) =>
-  finding.warning('UPGRADE-CONFIRM', {
-    en: 'After this rollback, the metadata will be inconsistent across hosts, because each host’s metadata will date from a different time',
-    zh: '回退后，各主机的元数据将来自不同的时间点，彼此不一致',
-    accept: 'word',
-    why: {
-      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. A rolling upgrade backs up each host at a different time, and some hosts may not be upgraded yet. Each upgraded host gets back the metadata that it had just before its own upgrade. Hosts that are not upgraded keep their current metadata. As a result, Raft logs and chunk metadata become inconsistent across hosts. The controllers may lose their newest Raft log entries, and chunks written during the upgrade may be lost.',
-      zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
-    },
-    remedy: typeName(name),
-  });
+const mixes = finding.warning('UPGRADE-CONFIRM', {
+  en: 'After this rollback, the metadata will be inconsistent across hosts, because each host’s metadata will date from a different time',
+  zh: '回退后，各主机的元数据将来自不同的时间点，彼此不一致',
+  accept: 'word',
+  why: {
+    en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. A rolling upgrade backs up each host at a different time, and some hosts may not be upgraded yet. Each upgraded host gets back the metadata that it had just before its own upgrade. Hosts that are not upgraded keep their current metadata. As a result, Raft logs and chunk metadata become inconsistent across hosts. The controllers may lose their newest Raft log entries, and chunks written during the upgrade may be lost.',
+    zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
+  },
+});
 
 const alreadyDown = {
   en: 'The cluster is unavailable already. It serves clients again once the rollback has started the old version.',
@@ -193,13 +190,12 @@ function workFindings({ cluster, facts: { upgrade, backup, evidence, works = [] 
 }
 
 function validate(it: It): Finding[] {
-  const { name } = it.cluster;
   const { backup, evidence } = it.facts;
   const note = messages[evidence];
   const away = backup ? [timeAway(it)] : [];
   return [
     ...(note ? [finding.info('ROLLBACK-NEW-DATA', note)] : []),
-    ...(backup?.byHost && !backup.keepMetadata ? [mixes(name)] : []),
+    ...(backup?.byHost && !backup.keepMetadata ? [mixes] : []),
     ...workFindings(it),
     ...away,
   ];

@@ -45,9 +45,8 @@ export function dataWritten(target: RewindPoint, differences: Difference[]): Fin
       zh: '自升级开始以来，数据或表结构有变更。回退会丢失新增的行、列、表和数据库。更新和删除不一定能撤销，还可能导致所在分区中较早的数据无法读取。',
       ...details,
       remedy: {
-        en: `Stop your writers and ${savingWay(target).en}, then type the cluster name to accept the loss. To keep the data and the new version, ${keepingWay(target).en} the upgrade instead.`,
-        zh: `请停止写入并${savingWay(target).zh}，再输入集群名称以接受丢失。如需保留数据和新版本，请改为${keepingWay(target).zh}升级。`,
-        targets: ['field consent.word'],
+        en: `Stop your writers and ${savingWay(target).en} first. To keep the data and the new version, ${keepingWay(target).en} the upgrade instead.`,
+        zh: `请先停止写入并${savingWay(target).zh}。如需保留数据和新版本，请改为${keepingWay(target).zh}升级。`,
       },
     });
   if (!target.restores)
@@ -71,9 +70,8 @@ export function dataWritten(target: RewindPoint, differences: Difference[]): Fin
     zh: '该备份之后，数据或表结构有变更。恢复会丢失新增的行、列、表和数据库。更新和删除不一定能撤销，还可能导致所在分区中较早的数据无法读取。',
     ...details,
     remedy: {
-      en: 'Choose a newer backup. Or stop your writers and back up the listed tables, then type the cluster name to accept the loss.',
-      zh: '请选择更新的备份；或停止写入并备份所列的库表，再输入集群名称以接受丢失。',
-      targets: ['field consent.word'],
+      en: 'Choose a newer backup. Or stop your writers and back up the listed tables first.',
+      zh: '请选择更新的备份；或先停止写入并备份所列的库表。',
     },
   });
 }
@@ -99,9 +97,8 @@ export const dataUnchecked = (differences: Difference[], reasons: Difference[]):
     deletes: 'rows',
     accept: 'word',
     remedy: {
-      en: 'If a host is down, bring it back and review again. Otherwise type the cluster name to accept the risk.',
-      zh: '如有主机宕机，请恢复后重新检查；否则请输入集群名称以接受此风险。',
-      targets: ['field consent.word'],
+      en: 'If a host is down, bring it back and review again.',
+      zh: '如有主机宕机，请恢复后重新检查。',
     },
   });
 

@@ -2,7 +2,6 @@ import 'server-only';
 import { z } from 'zod';
 import { runLong } from '@/lib/cluster/installations/on-host';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { typeName } from '@/lib/cluster/records/typed-name';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
@@ -184,7 +183,7 @@ interface Facts {
   isOnlyOne: boolean;
 }
 
-function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): Finding[] {
+function validate({ point, hostKnown, inUse, isOnlyOne }: Facts): Finding[] {
   if (point.pinned) return [finding.error('RESTORE-POINT-PINNED', pinned(point))];
   if (inUse) {
     return [
@@ -227,7 +226,6 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
     ),
     accept: 'word',
     ...(lastCopy(point) && { covers: [point.id], deletes: 'rows' }),
-    remedy: typeName(name),
   });
   return [...(isOnlyOne ? [only] : []), ...(hostKnown ? [] : [gone]), typed];
 }
@@ -267,7 +265,7 @@ export const deletePoint: Operation<z.infer<typeof Input>, Facts> = {
       isOnlyOne: good.length === 1 && good[0]?.id === point.id,
     };
   },
-  validate: ({ cluster, facts }) => validate(cluster.name, facts),
+  validate: ({ facts }) => validate(facts),
   plan: ({ facts: { point, hostKnown } }) => [
     clusterStage(
       deletePointAction,

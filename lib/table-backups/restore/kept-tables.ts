@@ -123,9 +123,8 @@ function validate({ input: { database, table }, facts: { unseen, found } }: Case
       covers: [digestOf([object, found.state.version, rows])],
       deletes: 'rows',
       remedy: {
-        en: 'Copy the rows that you need first. Then type the cluster’s name to confirm.',
-        zh: '请先复制需要的数据，然后输入集群名称以确认。',
-        targets: ['field consent.word'],
+        en: 'Copy the rows that you need first.',
+        zh: '请先复制需要的数据。',
       },
     }),
   ].filter((each) => each !== false);

@@ -54,8 +54,6 @@ const OWN_COMMANDS: Record<string, string[]> = {
 const WHOLE_CLUSTER = ['start', 'rolling-restart', 'rebalance', 'table-backup', 'services-install'];
 
 const FIELD_FLAGS: Record<string, string> = {
-  'consent.accepted': '--accept CODE',
-  'consent.word': '--confirm WORD',
   overrideReason: '--override-freeze REASON',
   startAt: '--start-at TIME',
   workAs: '--work-as USER',
