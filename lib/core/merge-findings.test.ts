@@ -91,3 +91,10 @@ test('a problem in the configuration of three hosts takes one row, and the figur
     ]);
   }
 });
+
+test('a hazard that lists its own items keeps its row', () => {
+  const losses = ['d1', 'd2'].map((alias) =>
+    finding.warning('WORK-LOSS', { en: `Loses:\nengine of ${alias}`, zh: '', alias, accept: 'read' }),
+  );
+  expect(mergeFindings(losses)).toEqual(losses);
+});

@@ -40,8 +40,11 @@ function evidenceOf(findings: Finding[]): string | undefined {
   return findings.flatMap((each) => (each.seen ? `${subjectOf(each)}: ${each.seen}` : [])).join('\n');
 }
 
+/** The user must read what a question deletes, or lists below its first line. */
+const canFold = (item: Finding): boolean =>
+  Boolean(subjectOf(item)) && !(isQuestion(item) && (item.deletes || item.message.en.includes('\n')));
+
 function rowsOf<F extends Finding>(cause: F[]): MergedFinding<F>[] {
-  const canFold = (each: F): boolean => Boolean(subjectOf(each)) && !(isQuestion(each) && each.deletes);
   const foldable = cause.filter(canFold);
   // What one subject reports twice are different problems, so the first subject shows all of them.
   const last = foldable.findLast((each) => subjectOf(each) === subjectOf(foldable[0] ?? each));
@@ -53,6 +56,6 @@ function rowsOf<F extends Finding>(cause: F[]): MergedFinding<F>[] {
     .map((each) => (each === last ? { ...each, ...(seen && { seen }), similar } : each));
 }
 
-/** Folds each cause under its first subject, with the evidence of all. A deletion always has its own row. */
+/** Folds each cause under its first subject, with the evidence of all.  */
 export const mergeFindings = <F extends Finding>(findings: readonly F[]): MergedFinding<F>[] =>
   byCause(findings).flatMap(rowsOf);

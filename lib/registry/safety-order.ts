@@ -1,6 +1,7 @@
 // Everything that can keep a run from starting or going on, in the order in which it applies.
 import 'server-only';
 import type { UnfinishedReader } from '@/lib/cluster/state/unfinished';
+import { pausedLosses } from '@/lib/cluster/workloads/paused-losses';
 import { workHooks } from '@/lib/cluster/workloads/run-hooks';
 import { keptPartitionsRule } from '@/lib/old-data/drop/kept';
 import { editedDraftGuard } from '@/lib/operations/deploy/attempts/outdated-run';
@@ -89,7 +90,7 @@ export const rules: SafetyRule[] = [
   // Are the databases, chunks and settings there after a start?
   dataCheckRule,
   // Did streams, jobs and plugins come back?
-  { name: 'work', hooks: workHooks(workFindings) },
+  { name: 'work', review: pausedLosses, hooks: workHooks(workFindings) },
   // Does another server use a file that the run changes?
   sharedFilesRule,
   // Does an agent still run with the old licence?

@@ -123,12 +123,6 @@ test('only three exits are a crash loop, however each was first noticed', () => 
   expect(summary(end(times(3, hung, [10, dead], [20])))).toBe(CRASHES);
 });
 
-test('a crash loop that an earlier release stored is still one', () => {
-  const state = end(times(3, [10, dead], [20]));
-  const nodes = state.memory.nodes.map(({ exits: _, ...streak }) => streak);
-  expect(summary(end([[1]], { ...state, memory: { ...state.memory, nodes } }))).toBe(CRASHES);
-});
-
 test.each([100, 280, 450])('three leaders that stall in turn, %i s apart, are an incident', (gap) => {
   const turn = (from: number, to: number): Phase[] => [
     [20, { ...having(new RegExp(`controller${from}`), 'unresponsive'), leader: null }],

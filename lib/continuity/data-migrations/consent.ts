@@ -31,8 +31,10 @@ interface OldFinding {
   asHazard?: string;
 }
 
-const withCovers = ({ fingerprint, extent, asHazard, ...rest }: OldFinding): OldFinding =>
-  fingerprint ? { ...rest, covers: [...(rest.covers ?? []), fingerprint] } : rest;
+function withCovers({ fingerprint, extent, asHazard, ...rest }: OldFinding): OldFinding {
+  const digests = [fingerprint, extent].filter((each) => each !== undefined);
+  return digests.length > 0 ? { ...rest, covers: [...(rest.covers ?? []), ...digests] } : rest;
+}
 
 export async function convertApprovedFindings(): Promise<void> {
   for await (const { id, reviewed } of inPages((page) =>

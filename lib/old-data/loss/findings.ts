@@ -1,4 +1,5 @@
 import type { Span } from '@/lib/cluster/time-partitions/types';
+import { digestOf } from '@/lib/core/digest';
 import type { Finding, Question } from '@/lib/core/finding';
 import { grouped } from '@/lib/core/format/exact';
 import { formatBytes } from '@/lib/core/format/units';
@@ -128,7 +129,7 @@ function backupFindings(loss: Loss): Finding[] {
       zh: `Deck 未找到保存了以下分区当前数据的已校验恢复点：${what.zh}。${prospect.zh}`,
       accept: 'read',
       deletes: 'rows',
-      covers: notHeld.flatMap(({ table, months }) => months.map((month) => `${table} ${month}`)),
+      covers: [digestOf(notHeld)],
       remedy: {
         en: 'Back up the database first: on the Backups tab, run a policy that covers these tables. Then review this operation again.',
         zh: '请先备份该数据库：在“备份”页执行包含这些表的备份策略，然后重新检查此操作。',

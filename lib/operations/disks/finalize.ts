@@ -133,13 +133,13 @@ export const deleteOldDirectory = hostAction<Finalized>({
   },
 });
 
-const lastCopy = (alias: string): Finding =>
+const lastCopy = ({ id, node: { alias } }: Inspected['move']): Finding =>
   finding.error('DISK-LAST-COPY', {
     en: `A host was rebuilt after the move, so the old copy of ${alias} may hold rows that exist nowhere else. I confirm that I no longer need it.`,
     zh: `迁移后重建过主机，${alias} 的旧数据中可能有仅存的记录。我确认不再需要这份数据。`,
     alias,
     accept: 'answer',
-    covers: [alias],
+    covers: [id],
     deletes: 'rows',
     remedy: { en: 'Check first that your tables have all their rows.', zh: '请先确认库表数据完整。' },
   });
@@ -203,7 +203,7 @@ export function finalizeFindings(open: Inspected[]): Finding[] {
       accept: 'word',
       remedy: { en: 'Check first that your tables can be read.', zh: '请先确认库表可以正常读取。' },
     }),
-    ...[...new Set(open.flatMap(({ move, mayBeLast }) => (mayBeLast ? move.node.alias : [])))].map(lastCopy),
+    ...open.flatMap(({ move, mayBeLast }) => (mayBeLast ? lastCopy(move) : [])),
     ...open.slice(-1).flatMap(({ move, isVerified }) => (isVerified ? linkNotes(move) : [])),
   ];
 }

@@ -109,7 +109,7 @@ test('finalizing is blocked if no directory has moved', () => {
 
 test.each([
   [false, []],
-  [true, [{ accept: 'answer', covers: ['d1'] }]],
+  [true, [{ accept: 'answer', alias: 'd1', deletes: 'rows' }]],
 ])('if it is %s that an old copy may be the last, finalizing also asks %j', (mayBeLast, expected) => {
   const found = finalizeFindings([{ move: volume().move, isVerified: true, mayBeLast }]);
   expect(found.filter(({ rule }) => rule === 'DISK-LAST-COPY')).toMatchObject(expected);

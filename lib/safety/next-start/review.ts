@@ -133,6 +133,5 @@ export async function reviewStarts(scene: Scene, subjects: AffectedNode[]): Prom
     });
   const found = (await pMap(subjects, check, { concurrency: NODES_AT_ONCE })).flat();
   found.push(...(await newCertificateFindings(scene.sources.ctx, due)));
-  // The nodes of one container report its hazards alike.
   return distinctFindings(found);
 }

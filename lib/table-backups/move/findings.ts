@@ -153,7 +153,6 @@ export function staleFindings(written: string[] | undefined): Finding[] {
       zh: `备份开始后，原单节点上的以下表发生了变化：${some(written)}。`,
       accept: 'read',
       covers: written,
-      deletes: 'rows',
       remedy: {
         en: 'Stop the writers and back up again, unless this is a trial move.',
         zh: '如果不是试迁移，请停止写入后重新备份。',

@@ -138,6 +138,7 @@ export const deletingCases: Partial<Record<Kind, Reviewed>> = {
 
 /** Those of these cases that lose no rows. */
 export const deletingCopies: Kind[] = [
+  'server-move-restore',
   'delete-restore-point',
   'delete-backup',
   'move-finalize',
