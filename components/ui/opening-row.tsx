@@ -15,16 +15,15 @@ interface Props {
   /** The number of the table's columns. */
   columns: number;
   startsOpen?: boolean | undefined;
-  id?: string | undefined;
 }
 
 /** A table row of one line, with its details below it on demand. */
-export function OpeningRow({ title, before, children, details, columns, startsOpen, id }: Props): ReactNode {
+export function OpeningRow({ title, before, children, details, columns, startsOpen }: Props): ReactNode {
   const [open, setOpen] = useState(startsOpen ?? false);
   const Chevron = open ? ChevronDown : ChevronRight;
   return (
     <>
-      <tr id={id} className="*:align-middle md:whitespace-nowrap">
+      <tr className="*:align-middle md:whitespace-nowrap">
         {before}
         <Td phone="wide" className="w-full min-w-40 max-w-0">
           <button

@@ -1,6 +1,5 @@
 'use client';
 
-import type { ReactNode } from 'react';
 import { useT } from '@/lib/core/i18n/client';
 import { TextField } from './field';
 
@@ -8,7 +7,6 @@ interface Props {
   word: string;
   value: string;
   onChange: (typed: string) => void;
-  help?: ReactNode;
   className?: string;
 }
 

@@ -99,8 +99,7 @@ test('a dry run reports steps as done, needed or refused, applies nothing, and t
       step('off2', 'off', '/same', 'a\n'),
     ],
   });
-  const seen: string[] = [];
-  const { steps } = await previewPlan({ clusterId: 'c', plan, deps, onStep: ({ key }) => seen.push(key) });
+  const { steps } = await previewPlan({ clusterId: 'c', plan, deps });
   expect(steps.map(({ key, state }) => `${key}: ${state}`)).toEqual([
     'same: done',
     'changed: needed',
@@ -124,5 +123,5 @@ test('a dry run reports steps as done, needed or refused, applies nothing, and t
   ]);
   expect([steps[3]?.why?.code, steps[4]?.why?.code]).toEqual(['X-FOREIGN', 'SSH-UNREACHABLE']);
   expect(JSON.stringify(steps)).not.toContain('planted');
-  expect([applied, dials.filter((address) => address === 'off').length, seen.length]).toEqual([0, 1, 6]);
+  expect([applied, dials.filter((address) => address === 'off').length]).toEqual([0, 1]);
 });

@@ -33,13 +33,11 @@ const GRACE_MS = 1000;
 export interface PreviewInput {
   clusterId: string;
   plan: Plan;
-  /** Called as soon as a step's dry-run result is known. */
-  onStep?: (dryRun: StepDryRun) => void;
   deps?: Partial<RunDeps>;
 }
 
 /** Dry run: each step's safety checks, commands, file diffs and whether it is already done. Changes nothing. Steps on an unreachable host are unknown. */
-export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInput): Promise<PlanDryRun> {
+export async function previewPlan({ clusterId, plan, deps }: PreviewInput): Promise<PlanDryRun> {
   const { signal } = new AbortController();
   // One listener per step on the same signal is intended, not a leak.
   setMaxListeners(0, signal);
@@ -54,11 +52,7 @@ export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInpu
   const withLock = keyedMutex();
   try {
     const inspected = staged.map(({ stage, step }) =>
-      withLock(step.hostId ?? '', async () => {
-        const dryRun = await dryRunStep({ clusterId, stage, step, hosts, signal, clusterRedact });
-        onStep?.(dryRun);
-        return dryRun;
-      }),
+      withLock(step.hostId ?? '', () => dryRunStep({ clusterId, stage, step, hosts, signal, clusterRedact })),
     );
     const steps = inPlanOrder(
       await Promise.all(inspected),
@@ -69,7 +63,6 @@ export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInpu
     return {
       steps: steps.map((step) => ({ ...step, checks: before.get(step.key) ?? [] })),
       finalChecks: after,
-      madeAt: new Date().toISOString(),
     };
   } finally {
     hosts.close();

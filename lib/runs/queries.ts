@@ -91,25 +91,14 @@ export async function getRunView(runId: string): Promise<RunView> {
 export interface RunFilter {
   ids?: string[];
   clusterId?: string | { in: string[] } | undefined;
-  status?: RunStatus[];
-  /** Only runs created before this time (ISO 8601), for paging. */
-  before?: string;
   limit?: number;
 }
 
 /** Returns runs, newest first, at most `limit` (default 50). */
-export async function listRuns({
-  ids,
-  clusterId,
-  status,
-  before,
-  limit = 50,
-}: RunFilter = {}): Promise<RunSummary[]> {
+export async function listRuns({ ids, clusterId, limit = 50 }: RunFilter = {}): Promise<RunSummary[]> {
   const where = {
     ...(ids ? { id: { in: ids } } : {}),
     ...(clusterId ? { clusterId } : {}),
-    ...(status ? { status: { in: status } } : {}),
-    ...(before ? { createdAt: { lt: new Date(before) } } : {}),
   };
   const runs = await db().run.findMany({
     where,

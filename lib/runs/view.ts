@@ -172,5 +172,4 @@ export interface PlanDryRun {
   steps: (StepDryRun & { checks: Text[] })[];
   /** The safety checks after the last step. */
   finalChecks: Text[];
-  madeAt: string;
 }

@@ -66,10 +66,10 @@ test('the routes return a run, the run list, the script and the log', async () =
     done: 1,
     total: 1,
   });
-  expect(await (await list(get('?limit=5&status=succeeded'))).json()).toMatchObject({
+  expect(await (await list(get())).json()).toMatchObject({
     runs: [{ id: runId }],
   });
-  expect((await list(get('?limit=none'))).status).toBe(400);
+  expect((await log(get('?format=json&limit=none'), of(runId))).status).toBe(400);
   expect(await (await script(get(), of(runId))).text()).toContain('touch /tmp/a');
   expect(await (await log(get('?step=a'), of(runId))).text()).toMatch(/n50\n$/);
   const page = await (await log(get('?format=json&step=a&limit=10'), of(runId))).json();

@@ -58,11 +58,11 @@ const isSame = (a: DataState['databases'][number], b: DataState['databases'][num
   a.versions === b.versions &&
   (a.identity === undefined || b.identity === undefined || a.identity === b.identity);
 
-/** Returns the databases that were written, created or dropped since; databases in `except`, such as a probe's, do not count. */
-export function newDataSince(before: DataState, now: DataState, except: string[] = []): NewData[] {
+/** Returns the databases that were written, created or dropped since. */
+export function newDataSince(before: DataState, now: DataState): NewData[] {
   const was = new Map(before.databases.map((state) => [state.database, state]));
   const is = new Map(now.databases.map((state) => [state.database, state]));
-  const names = [...new Set([...was.keys(), ...is.keys()])].filter((name) => !except.includes(name)).sort();
+  const names = [...new Set([...was.keys(), ...is.keys()])].sort();
   return names.flatMap((database): NewData[] => {
     const old = was.get(database);
     const current = is.get(database);

@@ -33,13 +33,10 @@ export interface Parameter {
   deprecated?: string;
   deprecated_zh?: string;
   notes?: string;
-  tuning?: string;
-  required?: string[];
   aliases?: string[];
   commandLineOnly?: boolean;
   /** Two nodes of one host must not share this path. */
   mustDifferPerNodeOnHost?: boolean;
-  singleNodeInferred?: boolean;
   /** Set for passwords and tokens: their values are never shown. */
   sensitive?: 'secret' | 'credential';
 }

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Access } from '@/lib/core/access';
 import type { RoleName } from '@/lib/core/roles';
-import { setAccess } from '@/lib/identity/auth/grants';
+import { storeAccess } from '@/lib/identity/auth/grants';
 import { createToken, revokeToken, tokenSettings } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';
 import { stopEngine } from '@/lib/runs/shutdown';
@@ -88,7 +88,8 @@ test('a token is limited to its own role and clusters, and to its owner’s curr
     expect((await call(elsewhere.secret, `GET ${list}`)).items, list).toEqual([]);
     expect((await call(viewer.secret, `GET ${list}`)).items, list).not.toEqual([]);
   }
-  const reduce = (access: Access) => setAccess(owner.userId, access, { userName: 'test' });
+  const reduce = (access: Access) =>
+    db().$transaction((tx) => storeAccess(tx, owner.userId, access, { userName: 'test' }));
   await reduce({ deck: 'viewer', clusters: {} });
   expect(await pause(all)).toBe('AUTH-FORBIDDEN');
   await reduce({ clusters: { [other]: 'operator' } });

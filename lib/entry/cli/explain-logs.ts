@@ -5,7 +5,6 @@ import type { UnknownErrors } from '@/lib/core/diagnosis/unknown-errors';
 import { decodeLines } from '@/lib/core/encoding/decode-stream';
 import { show } from '@/lib/core/show';
 import { errnoText } from '@/lib/core/system-errors';
-import { UsageError } from './usage-error';
 
 /** A known problem in a log file. */
 export interface Trouble extends Omit<LogFinding, 'line' | 'lineNumber'> {
@@ -69,15 +68,4 @@ export async function explainLog(
     .map(({ line, lineNumber, ...known }) => ({ ...known, file, line: lineNumber, seen: line }));
   const name = file === '-' ? 'standard input' : [...file].map(show).join('');
   return { troubles, unknown: scanner.unknown, ...(reason && { unreadable: `${name}: ${reason}` }) };
-}
-
-/** Returns the known problems in several logs; throws `UsageError` naming the first that cannot be read. */
-export async function explainLogs(files: readonly string[]): Promise<Trouble[]> {
-  const all: Trouble[] = [];
-  for (const file of files) {
-    const { troubles, unreadable } = await explainLog(file);
-    if (unreadable) throw new UsageError(unreadable);
-    all.push(...troubles);
-  }
-  return all;
 }

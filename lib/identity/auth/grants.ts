@@ -7,8 +7,8 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import { endStreamsOf } from './streams';
 
 /** Returns a user's access, or undefined if the user is deleted or disabled. */
-export async function accessOf(userId: string, tx: Pick<Tx, 'user'> = db()): Promise<Access | undefined> {
-  const user = await tx.user.findFirst({
+export async function accessOf(userId: string): Promise<Access | undefined> {
+  const user = await db().user.findFirst({
     where: { id: userId, disabledAt: null },
     select: { role: true, grants: { select: { clusterId: true, role: true } } },
   });
@@ -70,11 +70,4 @@ export async function accessChanged(userId: string, actor: Actor): Promise<void>
     ({ owner, place }) => owner === userId && !can(access, 'operator', place.split(' ')[0]),
     actor.userName,
   );
-}
-
-/** Like `storeAccess` in a transaction of its own. After a change, it calls `accessChanged`. */
-export async function setAccess(userId: string, access: Access, actor: Actor): Promise<boolean> {
-  const changed = await db().$transaction((tx) => storeAccess(tx, userId, access, actor));
-  if (changed) await accessChanged(userId, actor);
-  return changed;
 }

@@ -38,29 +38,25 @@ describe('inspectPackage', () => {
       arch: 'x86_64',
       fileCount: 8,
       unpackedBytes: 4096 + 7,
-      topLevel: ['README.txt', 'server'],
-      hasLlvm: false,
-      absent: [],
     });
   });
 
   it('reads the architecture from the binary, and the version only from a file name that contains it', async () => {
-    const items = { ...layout, 'server/dolphindb': { data: elf(0xb7) }, 'server/libLLVM-7.1.so': {} };
+    const items = { ...layout, 'server/dolphindb': { data: elf(0xb7) } };
     expect(await inspect(items, 'upload-1.part')).toMatchObject({
       arch: 'aarch64',
       version: null,
-      hasLlvm: true,
     });
     expect((await refusal(inspect(items))).code).toBe('PACKAGE-ARCH');
   });
 
-  it('accepts symbolic links within the package, and lists usual files that are absent', async () => {
+  it('accepts symbolic links within the package, and a package without dolphindb.dos', async () => {
     const links = {
       'server/libunwind.so': { data: 'libunwind.so.4', mode: 0o120777 },
       'server/clusterDemo/lic': { data: '../dolphindb.lic', mode: 0o120777 },
     };
     expect(await inspect({ ...without('server/dolphindb.dos'), ...links })).toMatchObject({
-      absent: ['server/dolphindb.dos'],
+      arch: 'x86_64',
     });
   });
 

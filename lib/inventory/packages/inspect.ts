@@ -18,7 +18,6 @@ const REQUIRED = [
   'server/clusterDemo/startAgent.sh',
   'server/clusterDemo/stopAllNode.sh',
 ];
-const EXPECTED = ['server/dolphindb.dos', 'server/dolphindb.lic', 'server/clusterDemo/upgrade.sh'];
 const MACHINES: Record<number, PackageArch> = { 62: 'x86_64', 183: 'aarch64' };
 
 export interface PackageFacts {
@@ -31,12 +30,6 @@ export interface PackageFacts {
   fileCount: number;
   /** Size after unpacking, in bytes. */
   unpackedBytes: number;
-  /** Names at the top of the archive, sorted. */
-  topLevel: string[];
-  /** The LLVM library is present, as in JIT builds and in 3.00. */
-  hasLlvm: boolean;
-  /** Expected files that are missing. The package can still be used. */
-  absent: string[];
 }
 
 async function checkBeginning(path: string): Promise<void> {
@@ -108,9 +101,6 @@ export async function inspectPackage(zipPath: string, fileName = basename(zipPat
       arch,
       fileCount: paths.length,
       unpackedBytes: contents.unpackedBytes,
-      topLevel: [...new Set(paths.map((path) => path.split('/')[0] ?? ''))].sort(),
-      hasLlvm: paths.some((path) => /\/libLLVM/.test(path)),
-      absent: EXPECTED.filter((path) => !paths.includes(path)),
     };
   });
 }

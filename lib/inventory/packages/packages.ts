@@ -57,13 +57,10 @@ async function inspectUpload({ path }: Received, givenName: string) {
     const { name: fileName, version, variant, arch } = await inspectImage(path);
     return { fileName, image: true, version, variant: variant ?? '', arch };
   }
-  const { version, variant, arch, fileCount, unpackedBytes, topLevel } = await inspectPackage(
-    path,
-    givenName,
-  );
+  const { version, variant, arch, fileCount, unpackedBytes } = await inspectPackage(path, givenName);
   if (!version) throw parseFailure(givenName);
   const fileName = packageFileName({ version, variant, arch });
-  const contents = { fileCount, unpackedBytes, topLevel };
+  const contents = { fileCount, unpackedBytes };
   return { fileName, version, variant: variant ?? '', arch, contents };
 }
 

@@ -34,12 +34,6 @@ export const isHeld = (node: NodeStatus, run?: { away: string[] }): boolean =>
 export const goesAsPlanned = (nodes: NodeStatus[], run: StatusSummary['activeRun']): boolean =>
   run !== undefined && !run.background && nodes.filter(isUnavailable).every((node) => isHeld(node, run));
 
-/** Whether some nodes are down, all of them on purpose. */
-export function isPlanned(nodes: NodeStatus[], run?: { away: string[] }): boolean {
-  const away = nodes.filter(isUnavailable);
-  return away.length > 0 && away.every((node) => isHeld(node, run));
-}
-
 /** Whether a start could bring the node back. It cannot on a host that does not respond. */
 export const isStartable = ({ health }: Pick<NodeStatus, 'health'>): boolean =>
   health !== 'running' && health !== 'unreachable';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeStatus } from '@/lib/monitoring/status/types';
+import type { NodeStatus, StatusSummary } from '@/lib/monitoring/status/types';
 import { quorumMargin } from '@/lib/state/condition';
 import { nodeStatus } from '@/lib/testing/alerts/scene';
-import { isPlanned, isStale, isStartable, leaderChange } from './cluster-state';
+import { goesAsPlanned, isStale, isStartable, leaderChange } from './cluster-state';
 import { figureOf, nodeColumns, offeredColumns } from './columns';
 import { filterNodes, keepOrder, nextSort, sortNodes } from './rows';
 
@@ -117,12 +117,12 @@ describe('status snapshot', () => {
 });
 
 it('downtime counts as planned only if a run accounts for every node that is down', () => {
-  const run = { away: ['d1'] };
+  const run = { away: ['d1'] } as StatusSummary['activeRun'];
   const stopped = node('d1', { health: 'stopped' });
-  expect(isPlanned([stopped, node('d2')], run)).toBe(true);
-  expect(isPlanned([stopped])).toBe(false);
-  expect(isPlanned([stopped, node('d2', { health: 'stopped' })], run)).toBe(false);
-  expect(isPlanned([node('d1', { health: 'unreachable' })], run)).toBe(false);
+  expect(goesAsPlanned([stopped, node('d2')], run)).toBe(true);
+  expect(goesAsPlanned([stopped], undefined)).toBe(false);
+  expect(goesAsPlanned([stopped, node('d2', { health: 'stopped' })], run)).toBe(false);
+  expect(goesAsPlanned([node('d1', { health: 'unreachable' })], run)).toBe(false);
 });
 
 it('offers a start for a stopped node, but not for one on an unreachable host', () => {

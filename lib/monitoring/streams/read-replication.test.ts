@@ -7,7 +7,7 @@ import { newCluster } from './state';
 const { slaveStatus } = vi.hoisted(() => ({ slaveStatus: vi.fn() }));
 vi.mock('@/lib/protocols/dolphindb/replication', () => ({ slaveStatus }));
 
-const queue = (word: string) => [{ id: 0, executionSet: 0, unfinishedTasks: 0, node: 'd1', status: word }];
+const queue = (word: string) => [{ status: word }];
 
 test.each<[Partial<SlaveStatus>, string[], string[]]>([
   [{ queues: queue('FINISHED') }, [' good'], [' good']],

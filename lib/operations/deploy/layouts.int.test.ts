@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { explainLogs } from '@/lib/entry/cli/explain-logs';
+import { explainLog } from '@/lib/entry/cli/explain-logs';
 import { planDeploy, planStart, planStop } from '@/lib/testing/case';
 import { runPlan } from '@/lib/testing/run-plan';
 import { addresses, deployInput, emptyHosts, sandboxHosts } from '@/lib/testing/sandbox';
@@ -24,7 +24,9 @@ async function explained(nodes: number) {
   try {
     const files = found.map((_, at) => join(folder, `${at}.log`));
     for (const [at, file] of files.entries()) writeFileSync(file, `${await onHost(0, `cat ${found[at]}`)}\n`);
-    return await explainLogs(files);
+    const logs = await Promise.all(files.map(explainLog));
+    expect(logs.flatMap(({ unreadable }) => unreadable ?? [])).toEqual([]);
+    return logs.flatMap(({ troubles }) => troubles);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -70,10 +70,10 @@ test('a manifest that is truncated or in an unknown format is rejected', () => {
 
 describe('new data since a backup', () => {
   const state = (database: string, chunks: number, versions: number) => ({ database, chunks, versions });
-  test('includes databases that were written to, created or dropped, except the probe’s own database', () => {
-    const before = { databases: [state('dfs://a', 2, 5), state('dfs://b', 1, 1), state('dfs://p', 1, 1)] };
-    const now = { databases: [state('dfs://a', 2, 7), state('dfs://c', 1, 1), state('dfs://p', 4, 9)] };
-    expect(newDataSince(before, now, ['dfs://p'])).toEqual([
+  test('includes databases that were written to, created or dropped', () => {
+    const before = { databases: [state('dfs://a', 2, 5), state('dfs://b', 1, 1)] };
+    const now = { databases: [state('dfs://a', 2, 7), state('dfs://c', 1, 1)] };
+    expect(newDataSince(before, now)).toEqual([
       { database: 'dfs://a', chunksBefore: 2, chunksNow: 2, writes: 2 },
       { database: 'dfs://b', chunksBefore: 1, chunksNow: 0, writes: 0 },
       { database: 'dfs://c', chunksBefore: 0, chunksNow: 1, writes: 1 },

@@ -8,7 +8,7 @@ import { changedSpec, type NodeChange, removedNodes } from '@/lib/core/topology/
 import { isInPlace } from '@/lib/core/topology/change-sites';
 import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
 import { disableUnit } from '@/lib/operations/services/units';
-import { db, type Tx } from '@/lib/platform/db/client';
+import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { newestFirst, position, since } from '@/lib/runs/order';
@@ -61,13 +61,13 @@ const madeBy = (origin: string, { wish: nodeChange, hosts, replaced, ssh }: Reco
 };
 
 /** A Raft group is complete once it has its accounts, and until a return has touched the config files. */
-async function switchProgress(clusterId: string, origin: string, tx: Tx = db()) {
-  const { steps, ...first } = await tx.run.findUniqueOrThrow({
+async function switchProgress(clusterId: string, origin: string) {
+  const { steps, ...first } = await db().run.findUniqueOrThrow({
     where: { id: origin },
     select: { ...position, steps: { select: { key: true, status: true } } },
   });
   const did = (name: string): boolean => steps.some(({ key, status }) => key === name && isDone(status));
-  const recalls = await tx.runStep.count({
+  const recalls = await db().runStep.count({
     where: { stageKey: 'back-recall', attempt: { gt: 0 }, run: { clusterId, ...since(first) } },
   });
   return { canFinish: did('again-restore-accounts') && recalls === 0, isCompared: did('compare-contents') };

@@ -102,7 +102,6 @@ async function viewOf(upgrade: Upgrade): Promise<UpgradeView> {
     findings: open ? (upgrade.findings as unknown as Finding[]) : [],
     hosts: open ? hostStates(await stagesOf(upgrade)) : [],
     ...((failed || last?.status === 'paused') && last?.error && { error: last.error }),
-    ...(last?.warning && { warning: last.warning }),
     ...(!back && refused && { refused }),
   };
 }
@@ -186,7 +185,6 @@ export async function upgradePage(
   const { spec, containerized = false } = await resolveCluster(clusterId);
   return {
     clusterId,
-    clusterName: cluster.name,
     current: versionName({ version, variant }),
     containerized,
     packages: await packageChoices({ version, variant }, containerized, { spec, ...observed }, rows),

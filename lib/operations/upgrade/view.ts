@@ -56,8 +56,6 @@ export interface UpgradeView {
   hosts: HostState[];
   /** Why the last run ended early. */
   error?: RunError;
-  /** What its run left missing. */
-  warning?: RunError;
   /** Why a rollback ended before it changed anything. */
   refused?: RunError | undefined;
 }
@@ -77,7 +75,6 @@ export interface EndHost {
 /** The Upgrade page's initial data. */
 export interface UpgradePage {
   clusterId: string;
-  clusterName: string;
   current: string;
   /** The cluster runs in containers, which are upgraded with images. */
   containerized: boolean;

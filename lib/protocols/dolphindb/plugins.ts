@@ -1,4 +1,4 @@
-import { ifSupported, isTrue, type Row, rowsOf, textOf, type WallTime, wallTimeOf, whole } from './listing';
+import { ifSupported, isTrue, type Row, rowsOf, textOf, whole } from './listing';
 import type { CallOptions, DdbSession } from './session';
 import type { DdbValue } from './value';
 import { texts } from './values';
@@ -8,8 +8,6 @@ export interface LoadedPlugin {
   /** Its namespace, which can differ from its directory: `aws` is in `awss3`. */
   name: string;
   version?: string | undefined;
-  user?: string | undefined;
-  loadedAt?: WallTime | undefined;
 }
 
 const namespaceOf = (name: string): string => name.split('::').slice(0, -1).join('::');
@@ -36,8 +34,6 @@ export async function loadedPlugins(
   return rowsOf(value, 'getLoadedPlugins', ['plugin']).map((row: Row) => ({
     name: textOf(row.plugin),
     version: textOf(row.version) || undefined,
-    user: textOf(row.user) || undefined,
-    loadedAt: wallTimeOf(row.time),
   }));
 }
 

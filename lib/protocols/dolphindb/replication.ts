@@ -41,20 +41,14 @@ export interface MasterStatus {
 }
 
 interface ReplicationQueue {
-  id: number | undefined;
-  executionSet: number | undefined;
-  unfinishedTasks: number;
-  node: string;
   /** `EXECUTING`, `FINISHED`, `STOPPED` or `FAILED`. */
   status: string;
 }
 
 interface FailedTask {
   id: number | undefined;
-  operation: string;
   database: string;
   table: string;
-  node: string;
   error: string;
 }
 
@@ -128,20 +122,10 @@ const UNFINISHED =
 const FAILED_COUNT = 'select count(*) as failed from getSlaveReplicationStatus() where state == "FAILED"';
 const FAILED = 'select top 20 * from getSlaveReplicationStatus() where state == "FAILED"';
 
-const queueOf = (row: Row): ReplicationQueue => ({
-  id: idOf(row.queueId),
-  executionSet: idOf(row.executionSet),
-  unfinishedTasks: numberOf(row.unfinishedTasks) ?? 0,
-  node: textOf(row.executionNode),
-  status: textOf(row.status),
-});
-
 const failedTaskOf = (row: Row): FailedTask => ({
   id: idOf(row.taskId),
-  operation: textOf(row.operationType),
   database: textOf(row.dbName),
   table: textOf(row.tableName),
-  node: textOf(row.executionNode),
   error: errorOf(row.details),
 });
 
@@ -162,7 +146,11 @@ export async function slaveStatus(
   return {
     enabled: true,
     ...backlog,
-    queues: queues && rowsOf(queues, 'getSlaveReplicationQueueStatus', ['status']).map(queueOf),
+    queues:
+      queues &&
+      rowsOf(queues, 'getSlaveReplicationQueueStatus', ['status']).map((row) => ({
+        status: textOf(row.status),
+      })),
     failedCount: numberOf(counted?.failed) ?? failed.length,
     failedTasks: failed.map(failedTaskOf),
   };

@@ -9,8 +9,6 @@ export interface ScriptOutcome<Result = DdbValue> {
   result: Result;
   /** Printed messages in order; at most 1000, each up to 20 000 characters. */
   prints: string[];
-  /** Number of printed messages that were dropped. */
-  printsDropped: number;
   durationMs: number;
 }
 
@@ -21,13 +19,12 @@ export async function runScript(
   options: RunOptions,
 ): Promise<ScriptOutcome<DdbObj>> {
   const prints: string[] = [];
-  let printsDropped = 0;
   const onPrint = (text: string) => {
-    if (prints.length >= MAX_PRINTS) printsDropped += 1;
-    else prints.push(text.length > MAX_PRINT_CHARS ? `${text.slice(0, MAX_PRINT_CHARS)}…` : text);
+    if (prints.length < MAX_PRINTS)
+      prints.push(text.length > MAX_PRINT_CHARS ? `${text.slice(0, MAX_PRINT_CHARS)}…` : text);
     options.onPrint?.(text);
   };
   const start = performance.now();
   const result = await session.runRaw(script, { ...options, onPrint });
-  return { result, prints, printsDropped, durationMs: Math.round(performance.now() - start) };
+  return { result, prints, durationMs: Math.round(performance.now() - start) };
 }

@@ -32,7 +32,7 @@ describe('a script', () => {
       return new DdbInt(1);
     });
     const outcome = await runInShell(id, 'ann', 'x');
-    expect(outcome).toMatchObject({ printsDropped: 5, result: { form: 'scalar', value: 1 } });
+    expect(outcome).toMatchObject({ result: { form: 'scalar', value: 1 } });
     expect(outcome.prints).toHaveLength(1000);
     expect(outcome.prints[0]?.length).toBe(20_001);
     expect(outcome.durationMs).toBeGreaterThanOrEqual(0);

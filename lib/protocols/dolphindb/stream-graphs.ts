@@ -5,13 +5,11 @@ import type { Cell } from './value';
 
 /** An Orca graph. */
 export interface StreamGraph {
-  id: string;
   /** Fully qualified: `catalog.orca_graph.name`. */
   name: string;
   /** `building`, `running`, `error` (Orca retries), `failed` or `destroying`. */
   status: string;
   reason: string;
-  owner: string;
   /** Without checkpoints, its engines lose their state when a node stops. */
   checkpoints: boolean;
   /** Aliases of the nodes that run its tasks. */
@@ -41,11 +39,9 @@ export async function streamGraphs(
   return rowsOf(value, 'getStreamGraphMeta', ['fqn', 'status', 'tasks'])
     .filter((row: Row) => row.status !== 'destroyed')
     .map((row: Row) => ({
-      id: textOf(row.id),
       name: textOf(row.fqn),
       status: textOf(row.status),
       reason: errorOf(row.reason),
-      owner: textOf(row.owner),
       checkpoints: Boolean(fromJson(row.checkpointConfig, checkpointConfig)?.enable),
       nodes: [...new Set(fromJson(row.tasks, taskList)?.flatMap(({ node }) => node || []))],
     }));

@@ -18,11 +18,8 @@ export interface SharedObject {
   name: string;
   /** For a table its kind, such as `BASIC`, or `REALTIME` for a stream table. */
   type: string;
-  /** Such as `TABLE` or `DICTIONARY`. */
-  form: string;
   rows: number | undefined;
   bytes: number | undefined;
-  owner: string;
   /** Set for a handle of a DFS table, whose rows survive a restart. */
   dfsPath: string;
 }
@@ -39,20 +36,14 @@ export async function sharedObjects(
     .map((row: Row) => ({
       name: textOf(row.name),
       type: textOf(row.type),
-      form: textOf(row.form),
       rows: numberOf(row.rows),
       bytes: numberOf(row.bytes),
-      owner: textOf(row.owner),
       dfsPath: textOf(row.extra),
     }));
 }
 
 export interface PersistenceMeta {
   totalRows: number;
-  rowsOnDisk: number | undefined;
-  /** The offset of the oldest row that is still on disk. */
-  diskOffset: number | undefined;
-  asynchronous: boolean;
   directory: string;
   /** Set for an HA stream table. */
   raftGroup: number | undefined;
@@ -63,9 +54,6 @@ function metaOf(meta: Row): PersistenceMeta {
   if (totalRows === undefined) throw unexpectedResult('getPersistenceMeta');
   return {
     totalRows,
-    rowsOnDisk: numberOf(meta.sizeOnDisk),
-    diskOffset: numberOf(meta.diskOffset),
-    asynchronous: isTrue(meta.asynWrite),
     directory: textOf(meta.persistenceDir),
     raftGroup: idOf(meta.raftGroup),
   };

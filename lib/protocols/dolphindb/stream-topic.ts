@@ -5,14 +5,10 @@ export interface Topic {
   publisher: string;
   /** The publishing node. Before 2.00.18 and 3.00.5, the topic of an HA table names a node too. */
   site?: Site | undefined;
-  /** The Raft group that publishes an HA table, from 2.00.18 and 3.00.5. */
-  group?: { cluster: string; id: number } | undefined;
   /** The whole topic if the format is unknown. */
   table: string;
   /** Empty for a subscription without a name. */
   action: string;
-  /** The subscribing node of an HA subscription, from 2.00.18 and 3.00.5. */
-  subscriber?: string | undefined;
 }
 
 /** Parses `host:port` or `host:port:alias`. */
@@ -28,8 +24,6 @@ export function parseTopic(topic: string): Topic {
   const site = parseSite(head);
   // The manual's example for getSubscriptionTopic has `host:port/alias/table/action`.
   if (site && !site.alias && rest.length > 1) site.alias = rest.shift();
-  const [table = '', action = '', subscriber] = rest;
-  const [, cluster, id] = (!site && /^(.+)_(\d+)$/.exec(head)) || [];
-  const group = cluster ? { cluster, id: Number(id) } : undefined;
-  return { publisher: site?.alias ?? head, site, group, table, action, subscriber };
+  const [table = '', action = ''] = rest;
+  return { publisher: site?.alias ?? head, site, table, action };
 }

@@ -31,7 +31,6 @@ export interface Subscription extends Topic, Queue {
   /** Undefined until the first row arrives. */
   workerId: number | undefined;
   processed: number;
-  lastMessageId: number | undefined;
   failed: number;
   lastFailedAt: WallTime | undefined;
   /** It stays after the handler has recovered. */
@@ -75,7 +74,6 @@ function subscriptionOf(row: Row): Subscription {
     ...queueOf(row),
     workerId: idOf(row.workerId),
     processed: numberOf(row.processedMsgCount) ?? 0,
-    lastMessageId: idOf(row.lastMsgId),
     failed: numberOf(row.failedMsgCount) ?? 0,
     lastFailedAt: wallTimeOf(row.lastFailedTimestamp),
     lastError: errorOf(row.lastErrMsg),
@@ -136,13 +134,9 @@ export interface StreamEngine {
   name: string;
   /** Such as `TimeSeriesEngine`. */
   type: string;
-  user: string;
   /** `OK` or `FATAL`. Empty if this type of engine reports none. */
   status: string;
   lastError: string;
-  /** Rows that have entered it. */
-  rows: number | undefined;
-  bytes: number | undefined;
   /** Empty if it saves no snapshots. */
   snapshotDir: string;
 }
@@ -157,11 +151,8 @@ export async function streamEngines(
     rowsOf(table, 'getStreamEngineStat', ['name']).map((row: Row) => ({
       name: textOf(row.name),
       type,
-      user: textOf(row.user),
       status: textOf(row.status),
       lastError: errorOf(row.lastErrMsg ?? row.lastErrorMessage),
-      rows: numberOf(row.numRows),
-      bytes: numberOf(row.memoryUsed),
       snapshotDir: textOf(row.snapshotDir),
     })),
   );

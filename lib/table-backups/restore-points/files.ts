@@ -98,15 +98,15 @@ export function damagedFiles(complaints: string): AppError {
   return damagedPoint(complaints, { badFiles: [...named, ...folders] });
 }
 
-/** Hashes the files whose path starts with `below`, on the host. Throws RESTORE-POINT-DAMAGED with the first bad ones. */
+/** Hashes the files of a restore point, on the host. Throws RESTORE-POINT-DAMAGED with the first bad ones. */
 export async function verifyFiles(
   conn: HostConnection,
   path: string,
   manifest: Manifest,
-  { below = '', ...options }: ConnectOptions & { below?: string },
+  options: ConnectOptions,
 ): Promise<void> {
-  const select = 'index($3, below) == 1 || below == "" { print $1 "  " $3 }';
-  const command = shell`cd ${path} && { echo ${`${manifest.files.sha256}  ${FILE_LIST}`}; awk -F '\t' -v ${`below=${below}`} ${select} ${FILE_LIST}; } | LC_ALL=C sha256sum -c --quiet --strict`;
+  const select = '{ print $1 "  " $3 }';
+  const command = shell`cd ${path} && { echo ${`${manifest.files.sha256}  ${FILE_LIST}`}; awk -F '\t' ${select} ${FILE_LIST}; } | LC_ALL=C sha256sum -c --quiet --strict`;
   const bad = await failedHashes(conn, path, command, options);
   if (bad) throw damagedFiles(bad);
 }

@@ -29,7 +29,6 @@ export interface UnitFacts extends UnitName {
   killMode: string;
   /** Stopping it sends SIGTERM to the main process and does nothing else. */
   gentle: boolean;
-  execStop: boolean;
   /** ExecStopPost may kill processes. */
   postKills: boolean;
   /** ExecStartPre or ExecStartPost sends signals. */

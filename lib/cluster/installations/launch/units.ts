@@ -58,7 +58,6 @@ export function parseUnitFacts(name: UnitName, output: string): UnitFacts {
     restart: value('Restart') || 'no',
     killMode: value('KillMode'),
     gentle: termOnly && value('SendSIGKILL') === 'no' && !execStop && !postKills,
-    execStop,
     postKills,
     startKills: KILLS.test(`${value('ExecStartPre')} ${value('ExecStartPost')}`),
     boundBy: value('BoundBy').split(' ').filter(Boolean),
