@@ -29,6 +29,15 @@ export const startOptions = (flags: Flags): StartOptions => ({
 export const basisOf = (review: Pick<Review, 'basis'> | undefined, flags: Flags): Pick<Review, 'basis'> =>
   flags.interactive ? { basis: review?.basis } : {};
 
+function adviceOf({ accept, routine, remedy }: Review['findings'][number]): Text[] {
+  // The user asked for exactly this, and the general advice on its code may not suit the cluster's layout.
+  if (routine && accept === 'word') return [];
+  if (remedy) return [remedy];
+  return accept === 'answer'
+    ? [{ en: 'Deck cannot verify this, so check it yourself.', zh: 'Deck 无法验证此项，请自行确认。' }]
+    : [];
+}
+
 export function printFindings(findings: Review['findings'], { out }: Context): void {
   for (const cause of byCause(findings)) {
     const statements = cause.map(({ severity, rule, message, seen }) => {
@@ -37,9 +46,7 @@ export function printFindings(findings: Review['findings'], { out }: Context): v
     });
     for (const statement of new Set(statements)) out.progress(statement);
     const [{ check }] = cause;
-    const advice = [
-      ...new Set(cause.flatMap(({ remedy, routine }) => (remedy && !routine ? out.t(remedy) : []))),
-    ];
+    const advice = [...new Set(cause.flatMap(adviceOf).map((each) => out.t(each)))];
     if (check) for (const line of givesUpLines(check)) out.progress(`    ${out.t(line)}`);
     for (const line of advice) out.progress(`    ${line}`);
     const { cluster } = out.subject;
