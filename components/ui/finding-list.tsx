@@ -9,7 +9,9 @@ import type { MergedFinding } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import { Button } from './button';
 import { CodeLink } from './code-link';
-import { SimilarFindings } from './similar-findings';
+import { lazily } from './lazily';
+
+const SimilarFindings = lazily(() => import('./similar-findings'));
 
 const severities: Record<Severity, { tone: Tone; text: Text }> = {
   error: { tone: 'failed', text: { en: 'error', zh: '错误' } },

@@ -8,7 +8,7 @@ import { subjectOf } from '@/lib/core/merge-findings';
 const MAX_NAMES = 12;
 
 /** Names the subjects of the findings that are folded into a row, and opens to `children`, which lists them in full. */
-export function SimilarFindings({
+export default function SimilarFindings({
   findings,
   children,
 }: {

@@ -3,7 +3,7 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { FindingList } from '@/components/ui/finding-list';
-import { SimilarFindings } from '@/components/ui/similar-findings';
+import SimilarFindings from '@/components/ui/similar-findings';
 import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { type MergedFinding, mergeFindings } from '@/lib/core/merge-findings';
