@@ -74,8 +74,8 @@ export const planChanged = (): AppError =>
 
 export const notOpen = (): AppError =>
   new AppError('CHANGE-NOT-OPEN', {
-    en: 'This change request has expired or has already been approved, rejected or withdrawn.',
-    zh: '该申请已处理或已过期。',
+    en: 'This change request is closed: it has been decided or withdrawn, or is no longer valid.',
+    zh: '该申请已处理或已失效。',
     remedy: { en: 'Check the state of the request.', zh: '请查看该申请的当前状态。' },
   });
 

@@ -93,8 +93,8 @@ test('a problem in the configuration of three hosts takes one row, and the figur
 });
 
 test('a hazard that lists its own items keeps its row', () => {
-  const losses = ['d1', 'd2'].map((alias) =>
-    finding.warning('WORK-LOSS', { en: `Loses:\nengine of ${alias}`, zh: '', alias, accept: 'read' }),
+  const losses = [1, 2].map((n) =>
+    note(n, { accept: 'read', message: { en: `Loses:\nengine ${n}`, zh: '' } }),
   );
   expect(mergeFindings(losses)).toEqual(losses);
 });

@@ -102,9 +102,11 @@ test.each([
       expect(made.slice(at, at + 2).join(''), gap).toMatch(/^look$/m);
 });
 
-test('a stage lists a check once, although each of its steps has it', async () => {
+test('a stage writes a check out once, and its other steps refer to that', async () => {
   const plan = { ...planOf('start'), stages: STOPPING_PLANS.start(cluster) };
   const { steps } = await previewPlan({ clusterId: cluster.id, plan, deps: fakeDeps });
   const starts = steps.filter(({ stageKey }) => stageKey === 'controllers');
-  expect(starts.map(({ checks }) => checks.length > 0)).toEqual([true, false, false]);
+  const [first, ...others] = starts.map(({ checks }) => checks.map(({ en }) => en).join(' '));
+  expect(first).toContain('No data directory is missing');
+  expect(others).toEqual(Array(2).fill('As for the same step above.'));
 });

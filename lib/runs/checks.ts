@@ -19,8 +19,10 @@ const OUTCOME: Text = {
   zh: '各节点均按计划运行或停止。',
 };
 
+const REPEATED: Text = { en: 'As for the same step above.', zh: '与上方同类步骤相同。' };
+
 export interface PlanChecks {
-  /** By the key of the step that they precede. A check that recurs in a stage is listed only for its first step. */
+  /** By the key of the step that they precede. Checks that recur in a stage are written out only once. */
   before: Map<string, Text[]>;
   after: Text[];
 }
@@ -48,9 +50,10 @@ export function checksOf(plan: Plan, isDone: (stepKey: string) => boolean): Plan
         ...titlesOf(due),
         ...(step === firstStop ? [PREFLIGHT] : []),
         ...(stops ? [...titlesOf(checksAtStop(hooks, step)), NONE_LOST] : []),
-      ].filter(({ en }) => !listed.has(en));
-      for (const { en } of titles) listed.add(en);
-      before.set(step.key, titles);
+      ];
+      const fresh = titles.filter(({ en }) => !listed.has(en));
+      for (const { en } of fresh) listed.add(en);
+      before.set(step.key, fresh.length < titles.length ? [REPEATED, ...fresh] : fresh);
     }
   }
   const movesNodes = steps.some((step) => isStopStep(step) || effectsOf(step).starts.length > 0);

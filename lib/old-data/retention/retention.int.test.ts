@@ -151,7 +151,7 @@ database("${database}", VALUE, (date(now()) - 40)..date(now())).createPartitione
   const flags = await printedFlags();
   await ask(`loadTable("${database}", "t").append!(table(take(date(now()) - 33, 500) as day, 1..500 as k))`);
   await expect(startFromCommand(request, client(flags, 'administrator'))).rejects.toMatchObject(
-    failed(code, 'The facts have changed'),
+    failed(code, 'does not match what is at stake now'),
   );
   expect(await rows(database)).toBe(502);
   const again = client({ ...(await printedFlags()), wait: true }, 'administrator');

@@ -13,9 +13,9 @@ const reviewAgain = {
 /** Refuses a confirmation of other facts. The code stays the finding's, which scripts rely on. */
 export const factsChanged = ({ rule, message, seen }: Finding): AppError =>
   new AppError(rule, {
-    en: 'Nothing was deleted or changed, because the facts have changed since the review.',
-    zh: '检查之后情况已发生变化，因此未删除或更改任何内容。',
-    seen: [message.en, seen].filter(Boolean).join('\n'),
+    en: `Nothing was deleted or changed, because the facts have changed since the review.\n${message.en}`,
+    zh: `检查之后情况已发生变化，因此未删除或更改任何内容。\n${message.zh}`,
+    ...(seen && { seen }),
     remedy: {
       en: 'Review the operation again, and confirm what it shows now. If clients keep writing to this data, stop them first.',
       zh: '请重新检查该操作，并确认其当前显示的内容。如有客户端持续写入这些数据，请先停止写入。',

@@ -14,7 +14,7 @@ test('a rollback loses no data only if nothing in its review doubts that', () =>
   expect(dataLossOf('written', [])).toBe('possible');
   for (const doubt of [
     chunksGone(differences),
-    dataUnchecked(differences, []),
+    dataUnchecked({ backupId: 'b' } as never, differences, []),
     structureUnchecked(differences),
   ])
     expect(dataLossOf('none', [doubt])).toBe('possible');

@@ -16,12 +16,12 @@ const runOf = (kind: string) => ({ plan: { kind }, restores: false });
 
 test.each([
   ['SETUP-HA-WRITTEN', 'error', 'word', () => dataWritten(runOf('setup'), changes)],
-  ['RESTORE-UNCHECKED', 'error', 'word', () => dataUnchecked(changes, [])],
+  ['RESTORE-UNCHECKED', 'error', 'word', () => dataUnchecked(runOf('restore'), changes, [])],
   ['RESTORE-EDITS', 'warning', 'read', () => editsUndone(changes)],
   ['RESTORE-ACCOUNTS', 'warning', 'read', () => accountsUndone(changes)],
   ['RESTORE-TOKENS-CATALOGS', 'warning', 'read', () => grantsUndone(changes)],
 ])('%s (%s) needs a confirmation (%s) that covers what is undone', (rule, severity, accept, find) => {
-  expect(find()).toMatchObject({ rule, severity, accept, covers: ['a'] });
+  expect(find()).toMatchObject({ rule, severity, accept, covers: expect.arrayContaining(['a']) });
 });
 
 test.each([

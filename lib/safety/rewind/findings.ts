@@ -19,6 +19,15 @@ function named(differences: Difference[]): Pick<Question, 'seen' | 'covers'> {
   };
 }
 
+/** The same databases lose other rows if they go back to another backup. */
+export const lossSince = (
+  { backupId }: RewindPoint,
+  differences: Difference[],
+): Pick<Question, 'covers' | 'deletes'> => ({
+  covers: [`since ${backupId}`, ...differences.map(({ subject }) => subject)],
+  deletes: 'rows',
+});
+
 const isRollback = ({ plan }: RewindPoint): boolean => plan.kind === 'upgrade-rollback';
 
 /** Only a verified upgrade can be finalized, and one whose rollback has begun can only be closed. */
@@ -38,7 +47,12 @@ const savingWay = ({ upgradeState }: RewindPoint): Text =>
 
 /** The loss of newer data. Only the code and the wording depend on the operation. */
 export function dataWritten(target: RewindPoint, differences: Difference[]): Finding {
-  const details = { ...named(differences), accept: 'word', deletes: 'rows', why: enginesStay } as const;
+  const details = {
+    ...named(differences),
+    ...lossSince(target, differences),
+    accept: 'word',
+    why: enginesStay,
+  } as const;
   if (isRollback(target))
     return finding.error('ROLLBACK-NEW-DATA', {
       en: 'Data or schemas have changed since the upgrade started. A rollback loses the new rows, columns, tables and databases. Updates and deletes may not be undone, and can leave older rows of their partitions unreadable.',
@@ -88,13 +102,16 @@ export const chunksGone = (differences: Difference[]): Finding =>
     },
   });
 
-export const dataUnchecked = (differences: Difference[], reasons: Difference[]): Finding =>
+export const dataUnchecked = (
+  target: RewindPoint,
+  differences: Difference[],
+  reasons: Difference[],
+): Finding =>
   finding.error('RESTORE-UNCHECKED', {
     en: 'Deck cannot tell whether data has been written, moved or dropped since the backup. Such data would be lost or unreadable.',
     zh: 'Deck 无法判断备份之后是否写入、迁移或删除过数据。如有，这些数据将丢失或无法读取。',
-    ...named(differences),
+    ...lossSince(target, differences),
     seen: named([...differences, ...reasons]).seen,
-    deletes: 'rows',
     accept: 'word',
     remedy: {
       en: 'If a host is down, bring it back and review again.',

@@ -30,6 +30,7 @@ import {
   editsKept,
   editsUndone,
   grantsUndone,
+  lossSince,
   nodesRan,
   structureUnchecked,
 } from './findings';
@@ -154,10 +155,10 @@ function metadataFindings(
   return [
     ...ifAny(written, (each) => dataWritten(target, each)),
     ...(late && written.length === 0
-      ? [asked(dataWritten(target, [unnamed]), { accept: 'word', covers: [] })]
+      ? [asked(dataWritten(target, [unnamed]), { accept: 'word', ...lossSince(target, []) })]
       : []),
     ...ifAny(gone, chunksGone),
-    ...ifAny([...unchecked, ...ofHosts.reasons], (each) => dataUnchecked(each, reasons)),
+    ...ifAny([...unchecked, ...ofHosts.reasons], (each) => dataUnchecked(target, each, reasons)),
     ...ifAny(isUntouched ? [] : structureGaps(baseline?.structure, now?.structure), structureUnchecked),
     ...ifAny(changed, accountsUndone),
     ...ifAny(grantChanges(baseline?.grants, now?.grants), grantsUndone),

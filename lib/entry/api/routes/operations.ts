@@ -98,7 +98,7 @@ export const DryRun = named(
         checks: z
           .array(Text)
           .describe(
-            'The safety checks before this step. One that recurs in a stage is listed only for its first step.',
+            'The safety checks before this step. Those that recur in a stage are written out only for its first step.',
           ),
         commands: z.array(z.string()),
         files: z.array(

@@ -4,6 +4,7 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { refusalFor } from '@/lib/operations/review/refusal';
 import { operations } from '@/lib/registry/kinds';
+import { dataUnchecked, dataWritten } from '@/lib/safety/rewind/findings';
 import {
   deletingCases,
   deletingCopies,
@@ -99,4 +100,15 @@ test.each([
   const one = finding.warning('LOSS', { en: 'one', zh: '一', accept: 'read', alias: 'n1', covers: ['/a'] });
   const both = [one, { ...one, ...other, message: { en: 'other', zh: '二' } }];
   for (const consentFor of Object.values(clients)) expect(started(both, consentFor([one]))).toBe('other');
+});
+
+test('the loss that was accepted for one backup is not accepted for another', () => {
+  const changes = [{ subject: 'dfs://o', detail: '1 chunk write' }];
+  const [seen, older] = ['new', 'old'].map((backupId) => {
+    const target = { plan: { kind: 'restore' }, restores: true, backupId } as never;
+    return [dataWritten(target, changes), dataUnchecked(target, changes, [])];
+  });
+  for (const [at, other] of older.entries())
+    for (const consentFor of Object.values(clients))
+      expect(started([other], consentFor([seen[at]]))).toContain(CHANGED);
 });

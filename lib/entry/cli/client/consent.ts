@@ -46,8 +46,8 @@ export function missingFlags(review: Asked, flags: Flags, isBrief = false): Text
   if (!shared && hazards.length === 0) return undefined;
   const said = [
     outdated && {
-      en: `The facts have changed since ${outdated} was printed, so it no longer counts.`,
-      zh: `${outdated} 输出之后情况已发生变化，因此不再有效。`,
+      en: `${outdated} does not match what is at stake now, so it does not count.`,
+      zh: `${outdated} 与当前涉及的数据不符，因此无效。`,
     },
     hazards.some(({ rule }) => flags.accept?.includes(rule)) && codeIsNotEnough,
     shared && { en: `To confirm, add: ${shared}`, zh: `如需确认，请添加：${shared}` },
