@@ -19,12 +19,12 @@ function named(differences: Difference[]): Pick<Question, 'seen' | 'covers'> {
   };
 }
 
-/** The same databases lose other rows if they go back to another backup. */
+/** The same databases lose other rows if they go back to another backup, or to the same one again. */
 export const lossSince = (
-  { backupId }: RewindPoint,
+  { backupId, restoresDone }: RewindPoint,
   differences: Difference[],
 ): Pick<Question, 'covers' | 'deletes'> => ({
-  covers: [`since ${backupId}`, ...differences.map(({ subject }) => subject)],
+  covers: [`since ${backupId}, after ${restoresDone} restores`, ...differences.map(({ subject }) => subject)],
   deletes: 'rows',
 });
 

@@ -35,6 +35,8 @@ export interface RewindPoint {
   window: StopWindow;
   /** The backup that was taken at that time. */
   backupId: string;
+  /** How many restores of this cluster have succeeded. */
+  restoresDone: number;
   /** The stored state of the upgrade that took the backup. */
   upgradeState?: string | undefined;
   takenAt: Date | undefined;
@@ -110,6 +112,9 @@ export async function rewindPointOf(
     plan,
     window,
     backupId,
+    restoresDone: await db().run.count({
+      where: { clusterId: ctx.clusterId, kind: 'restore', status: 'succeeded' },
+    }),
     takenAt: (upgrade ?? row)?.createdAt,
     upgradeState: upgrade?.state,
     copies: copies.flat(),

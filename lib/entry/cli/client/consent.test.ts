@@ -102,10 +102,19 @@ test.each([
   for (const consentFor of Object.values(clients)) expect(started(both, consentFor([one]))).toBe('other');
 });
 
-test('the loss that was accepted for one backup is not accepted for another', () => {
+test.each([
+  ['another backup', { backupId: 'old' }],
+  ['a second restore', { restoresDone: 1 }],
+])('the loss that was accepted for a restore is not accepted for %s', (_, change) => {
   const changes = [{ subject: 'dfs://o', detail: '1 chunk write' }];
-  const [seen, older] = ['new', 'old'].map((backupId) => {
-    const target = { plan: { kind: 'restore' }, restores: true, backupId } as never;
+  const [seen, older] = [{}, change].map((more) => {
+    const target = {
+      plan: { kind: 'restore' },
+      restores: true,
+      backupId: 'new',
+      restoresDone: 0,
+      ...more,
+    } as never;
     return [dataWritten(target, changes), dataUnchecked(target, changes, [])];
   });
   for (const [at, other] of older.entries())

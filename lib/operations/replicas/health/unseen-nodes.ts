@@ -51,7 +51,7 @@ export function unseenNodeFindings({ unknown, silent }: UnseenNodes): Finding[] 
         remedy: {
           en: 'Start the node on the Overview tab, then try again. If its host is permanently lost, remove the node in Maintenance → Scaling first.',
           zh: '请在“概览”页启动该节点后重试。若其主机已无法恢复，请先在“运维 → 扩缩容”中移除该节点。',
-          targets: ['page scaling', 'page overview'],
+          targets: ['operation start', 'page scaling'],
         },
       }),
     ),
