@@ -8,7 +8,7 @@ const within = (area, ...folders) => folders.map((folder) => `${area}/${folder}`
 const ORDER = {
   lib: [
     'testing',
-    within('entry', 'pages', 'cli', 'search', 'manual', 'api'),
+    within('entry', 'cli', 'api', 'pages', 'search', 'manual'),
     within('continuity', 'standby', 'restore', 'data-migrations'),
     within('health', 'reports', 'support'),
     'health',

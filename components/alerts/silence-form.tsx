@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { DateField } from '@/components/form/date-field';
 import { fieldsOf } from '@/components/form/fields-of';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import type { AlertKind } from '@/lib/alerts/checks/list';
 import type { SilenceInput } from '@/lib/alerts/rules/silences';
@@ -16,7 +16,6 @@ export interface SilenceChoices {
   clusters: { id: string; name: string }[];
   maySilenceAll: boolean;
   suggested?: Pick<SilenceInput, 'clusterId' | 'rule' | 'subject'>;
-  create: Action<SilenceInput, string>;
 }
 
 /** Returns the browser's local time two hours from now, as a date field’s value. */
@@ -29,7 +28,6 @@ export function SilenceForm({
   clusters,
   maySilenceAll,
   suggested,
-  create,
   done,
 }: SilenceChoices & { done: () => void }) {
   const t = useT();
@@ -42,16 +40,17 @@ export function SilenceForm({
     reason: '',
   }));
   const field = fieldsOf(draft, (change) => setDraft({ ...draft, ...change }));
-  const send = () =>
-    create({
+  const create = () =>
+    send('createSilence', {
       ...draft,
       clusterId: draft.clusterId || undefined,
       rule: draft.rule || undefined,
+      subject: draft.subject.trim() || undefined,
       endsAt: new Date(draft.endsAt).toJSON(),
     });
   return (
     <ActionForm
-      send={send}
+      send={create}
       done={done}
       verb={{ en: 'Start silence', zh: '开始静默' }}
       success={{ en: 'Silence started.', zh: '静默已开始。' }}

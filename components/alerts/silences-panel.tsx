@@ -3,7 +3,7 @@
 import { BellOff } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -22,7 +22,6 @@ import { type SilenceChoices, SilenceForm } from './silence-form';
 
 interface Props extends SilenceChoices {
   rows: SilenceRow[];
-  end: Action<{ id: string; clusterId?: string }, void>;
 }
 
 const heads = [
@@ -33,7 +32,7 @@ const heads = [
 const addLabel = { en: 'Add silence', zh: '添加静默' };
 const endLabel = { en: 'End silence', zh: '结束静默' };
 
-export function SilencesPanel({ rows, end, ...choices }: Props) {
+export function SilencesPanel({ rows, ...choices }: Props) {
   const t = useT();
   const kinds = useRules();
   const mayChange = (clusterId: string | undefined) =>
@@ -125,7 +124,7 @@ export function SilencesPanel({ rows, end, ...choices }: Props) {
       </Dialog>
       <RemoveDialog
         row={ending}
-        remove={({ id }) => end({ id, clusterId: ending?.cluster?.id })}
+        remove={({ id }) => send('endSilence', { silenceId: id, clusterId: ending?.cluster?.id })}
         onClose={() => setEnding(undefined)}
         title={endLabel}
         action={endLabel}

@@ -10,7 +10,7 @@ import { type Action, useAction } from './use-action';
 interface Props {
   /** The item to remove. The dialog is open while this is set. */
   row: { id: string } | undefined;
-  remove: Action<{ id: string }, void>;
+  remove: Action<{ id: string }, unknown>;
   title: Text;
   action?: Text;
   kind?: 'danger' | 'primary';

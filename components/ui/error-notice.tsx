@@ -10,6 +10,8 @@ import { Notice } from './notice';
 
 const AtFields = lazily(async () => ({ default: (await import('./at-fields')).AtFields }));
 
+const Conflict = lazily(async () => ({ default: (await import('./conflict')).Conflict }));
+
 export interface ShownError {
   code: string;
   text: Text;
@@ -17,6 +19,10 @@ export interface ShownError {
   seen?: string;
   /** What is wrong with each input, by its path in the request. */
   fields?: Record<string, Text>;
+  /** A save was outdated: the value that the form read, and the current one, which the next save replaces once accepted. */
+  conflict?: { before: unknown; after: unknown; accept(): void };
+  /** Sends the same request again. */
+  retry?(): void;
 }
 
 /** Shown when the server did not respond. */
@@ -62,6 +68,7 @@ function Whole({ error, kind }: { error: ShownError; kind: Kind }): ReactNode {
     <Notice kind={kind} title={t(error.text)}>
       {error.seen ? <Evidence seen={error.seen} /> : null}
       {error.remedy ? <p className="mt-1">{t(error.remedy)}</p> : null}
+      {error.conflict ? <Conflict {...error.conflict} retry={error.retry} /> : null}
       <p className="mt-1 font-mono text-[12px] text-muted">
         <CodeLink code={error.code} />
       </p>

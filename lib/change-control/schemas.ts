@@ -48,7 +48,7 @@ export const StartOptions = z.object({
     .trim()
     .max(1000)
     .optional()
-    .describe('A note to store with the request, such as a ticket number.'),
+    .describe('Why you make the change, or a ticket number. It appears in the audit log.'),
 });
 export type StartOptions = z.infer<typeof StartOptions>;
 

@@ -7,7 +7,7 @@ import { logUnexpected, noteUnexpected } from './unexpected';
 
 /**
  * What code needs to know about an error besides its code. Decisions read these fields and never the message, so
- * that it can be reworded. Runs store only `startCause`, and only `requestId` and `isTemporary` are sent to clients.
+ * that it can be reworded. Runs store only `startCause`, and only `requestId`, `isTemporary` and `current` are sent to clients.
  */
 export interface ErrorFacts {
   /** The error only means that a check has no answer. */
@@ -18,6 +18,8 @@ export interface ErrorFacts {
   requestId?: string;
   /** AUTH-REQUIRED: whether the rejected token can work again. */
   isTemporary?: boolean;
+  /** SAVE-OUTDATED: what the save would have replaced, without secrets. */
+  current?: { version: string; value: unknown };
   /** A failed start: the known cause in English, without the node and how it failed. Empty if there is none. */
   startCause?: string;
   /** SSH-UNREACHABLE: the system's error code, such as ENOTFOUND, or its message if Deck does not know the code. */

@@ -4,8 +4,8 @@ import { type ReactNode, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import type { ActionResult } from '@/lib/core/http/action-result';
 import { useT } from '@/lib/core/i18n/client';
-import type { ActionResult } from '@/lib/identity/auth/action';
 import type { PlanPreview } from '@/lib/runs/outline-view';
 import { Checks, StagePanel } from './stage-panel';
 

@@ -16,7 +16,7 @@ const MAX_DAYS = 90;
 export const SilenceInput = z.object({
   clusterId: z.string().max(60).optional(),
   rule: z.enum(alertKinds).optional(),
-  subject: z.string().trim().max(300).optional(),
+  subject: z.string().trim().min(1).max(300).optional(),
   endsAt: Moment,
   reason: z.string().trim().min(1).max(500),
 });

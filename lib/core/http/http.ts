@@ -29,6 +29,7 @@ export function publicError(error: unknown) {
     seen,
     requestId,
     isTemporary,
+    current,
     fields = field ? { [field]: known.text } : undefined,
   } = known.detail;
   return {
@@ -38,6 +39,7 @@ export function publicError(error: unknown) {
     ...(seen ? { seen } : {}),
     ...(fields ? { fields } : {}),
     ...(requestId ? { requestId } : {}),
+    ...(current ? { current } : {}),
     ...(isTemporary === undefined ? {} : { isTemporary }),
   };
 }

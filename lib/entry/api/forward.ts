@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
+import { existingCluster } from './existing-cluster';
 import { type ApiRoute, type Call, command } from './route';
-import { existingCluster } from './routes/existing-cluster';
 
 /** Declares a POST route with the input and function of a server action. The path gives some fields, the body the rest. */
 export function forward<S extends z.ZodObject>({

@@ -1,28 +1,23 @@
 import 'server-only';
 import { unescape as decoded } from 'node:querystring';
-import { Readable } from 'node:stream';
-import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
+import { type Access, notVisible } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
-import { webStream } from '@/lib/core/http/web-stream';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import { auditIfDenied } from '@/lib/identity/auth/denials';
-import { requireUnlocked } from '@/lib/identity/auth/exemption';
-import { authorize } from '@/lib/identity/auth/scope';
+import { readerOf } from '@/lib/identity/auth/streams';
 import { authenticate } from '@/lib/identity/tokens/authenticate';
 import { onceFor } from './idempotency';
 import type { NameScope } from './names/catalogs';
 import { catalogOf, withIds } from './names/resolve';
 import { openApiDocument } from './openapi';
-import { parseStrictly } from './parse';
-import type { ApiRoute } from './route';
-import { apiRoutes } from './routes';
+import { queryOf, requireKnown } from './parse';
+import { type Arrival, documented, perform } from './perform';
+import { extrasOf, pathFields, takesQuery } from './request';
+import { type ApiRoute, apiRoutes } from './requests';
 
 const ID = /^[\w.-]{1,100}$/;
-const Nothing = z.object({});
 /** Where the API differs from the console's routes: a client decides by the status whether to retry. */
 const statuses: Record<string, number> = {
   'NAME-AMBIGUOUS': 400,
@@ -39,6 +34,7 @@ const statuses: Record<string, number> = {
   'CHANGE-PLAN-CHANGED': 409,
   'CHANGE-REQUESTED': 409,
   'CONFIG-CONFLICT': 409,
+  'SAVE-OUTDATED': 409,
   'DATABASE-BUSY': 503,
   'DECK-DISK-FULL': 503,
   'STATUS-UNKNOWN': 503,
@@ -93,21 +89,17 @@ function findRoute(method: string, path: string, headers: Headers) {
   });
 }
 
-/** A repeated parameter becomes a list, which its schema then rejects. */
-function queryOf({ searchParams }: URL): object {
-  return Object.fromEntries(
-    [...searchParams.keys()].map((name) => {
-      const all = searchParams.getAll(name);
-      return [name, all.length > 1 ? all : all[0]];
-    }),
-  );
-}
-
-function checkedResponse({ id, response }: ApiRoute, result: unknown): unknown {
-  const checked = response.safeParse(result);
-  if (checked.success) return checked.data;
-  // Not a ZodError, which would blame the client's input.
-  throw new Error(`the response of ${id} does not match its schema: ${z.prettifyError(checked.error)}`);
+/** Parses a route's input, rejects the fields that it does not have, and replaces names with ids. */
+function parserFor(route: ApiRoute, access: Access): Arrival['parse'] {
+  const inPath = pathFields(route);
+  const without = (fields: object, names: string[]) =>
+    Object.fromEntries(Object.entries(fields).filter(([name]) => !names.includes(name)));
+  return (schema, fields, params) => {
+    const parsed = schema.parse({ ...without(fields, inPath), ...params }) as Record<string, unknown>;
+    requireKnown(without(fields, Object.keys(extrasOf(route))), without(parsed, inPath));
+    // A start looks up its names itself, because a retry must get its first result even if they have changed.
+    return route.starts ? parsed : withIds(parsed, { access, clusterId: params.clusterId });
+  };
 }
 
 async function dispatch(request: Request, headers: Headers): Promise<Response> {
@@ -121,50 +113,33 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
   const { nearExpiry, ...caller } = await authenticate(secret, address);
   if (nearExpiry) headers.set('Token-Expires', nearExpiry.toISOString());
   const { route, params } = findRoute(method, path, headers);
-  const actor = { ...caller, ...(address && { address }) };
-  try {
-    const { access } = caller;
-    // The role depends on the cluster. All other names are looked up only after it is checked.
-    if (params.clusterId) Object.assign(params, await idsOf({ clusterId: params.clusterId }, { access }));
-    const role = await authorize(access, route.role, params, route.on);
-    const scope = { access, clusterId: params.clusterId };
-    Object.assign(params, await idsOf(params, scope));
-    if (method !== 'GET') await requireUnlocked(params, route, access);
-    const query = parseStrictly(route.query ?? Nothing, queryOf(url));
-    const body = route.upload ? {} : parseStrictly(route.body ?? Nothing, await readJson(request));
-    const result = await route.handle({
-      params,
-      query: await withIds(query, scope),
-      // A start looks up its names itself, because a retry must get its first result even if they have changed.
-      body: route.starts ? body : await withIds(body, scope),
-      request,
-      actor: { ...actor, role },
-      once: onceFor({
-        key: request.headers.get('idempotency-key'),
-        path,
-        tokenId: caller.token.id,
-        secret,
-        onReplay: () => headers.set('Idempotency-Replayed', 'true'),
-      }),
-    });
-    if (route.download && result instanceof Response) return result;
-    if (route.download && result instanceof Readable)
-      return new Response(webStream(result), {
-        headers: { 'Content-Type': route.download },
-      });
-    return Response.json(checkedResponse(route, forScripts(withRemedies(result))), {
-      status: route.starts ? 202 : 200,
-    });
-  } catch (error) {
-    if (method !== 'GET')
-      await auditIfDenied(error, {
-        actor,
-        request: `${method} ${url.pathname}`,
-        input: params,
-        exempt: route.exempt,
-      });
-    throw error;
-  }
+  const { userId: id, userName: name, token, access } = caller;
+  const { result, input, actor } = await perform(route, {
+    user: { ...readerOf(id, token.id), name, role: access.deck ?? 'viewer', access },
+    actor: { ...caller, ...(address && { address }) },
+    http: request,
+    source: `${method} ${url.pathname}`,
+    params,
+    idsOf: (named, clusterId) => idsOf(named, { access, clusterId }),
+    async fields() {
+      if (takesQuery(route)) return queryOf(url);
+      requireKnown(queryOf(url), {});
+      return { ...(await readJson(request)) };
+    },
+    parse: parserFor(route, access),
+    once: onceFor({
+      key: request.headers.get('idempotency-key'),
+      path,
+      tokenId: token.id,
+      secret,
+      onReplay: () => headers.set('Idempotency-Replayed', 'true'),
+    }),
+  });
+  if (result instanceof Response) return result;
+  const view = route.forApi ? await route.forApi(result, input, actor) : result;
+  return Response.json(documented(route, forScripts(withRemedies(view))), {
+    status: route.starts ? 202 : 200,
+  });
 }
 
 async function errorResponse(thrown: unknown): Promise<Response> {

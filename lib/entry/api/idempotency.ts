@@ -2,6 +2,7 @@ import 'server-only';
 import { createHmac } from 'node:crypto';
 import type { Started } from '@/lib/change-control/schemas';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
+import { canonicalJson } from '@/lib/core/differences';
 import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -14,11 +15,6 @@ type Start = (also?: (tx: Tx, started: Started) => Promise<void>) => Promise<Sta
 
 /** Calls `start`, unless the key has already started `request`. `start` must call `also` inside the transaction that stores the run. */
 export type Once = (request: unknown, start: Start) => Promise<Started>;
-
-const sortedKeys = (_: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-    : value;
 
 const reused = () =>
   new AppError('IDEMPOTENCY-KEY-REUSED', {
@@ -49,7 +45,7 @@ export function onceFor({ key, path, tokenId, secret, onReplay }: Keyed): Once {
         zh: '请使用 1 到 200 个 ASCII 字符，例如 deploy-42。',
       });
     const fingerprint = createHmac('sha256', secret)
-      .update(JSON.stringify([path, request], sortedKeys))
+      .update(canonicalJson([path, request]))
       .digest('hex');
     // A retry waits for the first attempt. The primary key is the guarantee, also between processes.
     return singleton('api-idempotency', keyedMutex)(`${tokenId} ${key}`, async () => {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { components } from './schemas';
 
-type JsonSchema = z.core.JSONSchema.BaseSchema;
+export type JsonSchema = z.core.JSONSchema.BaseSchema;
 type Direction = 'input' | 'output';
 
 function convert(schema: z.ZodType, io: Direction, defining?: object): JsonSchema {

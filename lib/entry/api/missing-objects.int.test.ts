@@ -6,8 +6,8 @@ import { db } from '@/lib/platform/db/client';
 import { cluster, get, post, target, withApi } from '@/lib/testing/api-calls';
 import { outcome } from '@/lib/testing/outcome';
 import { newCluster } from '@/lib/testing/runs/database';
+import { requireDeployed } from './existing-cluster';
 import { apiRoutes } from './routes';
-import { requireDeployed } from './routes/existing-cluster';
 
 withApi();
 afterEach(() => vi.restoreAllMocks());

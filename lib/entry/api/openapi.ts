@@ -3,10 +3,10 @@ import { z } from 'zod';
 import { singleton } from '@/lib/core/singleton';
 import { deckVersion } from '@/lib/core/version';
 import { KEY_PATTERN } from './idempotency';
-import { componentSchemas, jsonSchema } from './json-schema';
-import type { ApiRoute } from './route';
-import { apiRoutes } from './routes';
-import { ErrorResponse } from './schemas';
+import { componentSchemas, type JsonSchema, jsonSchema } from './json-schema';
+import { extrasOf, paramsIn, pathFields, takesQuery } from './request';
+import { type ApiRoute, apiRoutes } from './requests';
+import { Done, ErrorResponse } from './schemas';
 
 const OVERVIEW = `Send an API token as a bearer token. You create tokens in Deck under My account → API tokens. To change a cluster, call an operation's \`review\` endpoint. Then call its \`start\` endpoint with the same input, and confirm any warnings that the review returned. Then poll \`/runs/{runId}\` until \`active\` is false. To change a parameter, use the operation \`configure\`. Lists return \`items\` and \`next\`. To get the next page, pass \`next\` as \`cursor\`. On the last page, \`next\` is null. A name works in place of an id, if the item has one. Requests with unknown fields are rejected. Responses may gain fields and enum values.`;
 
@@ -28,10 +28,35 @@ const fileBody = {
 
 const json = (schema: object) => ({ 'application/json': { schema } });
 
-function parametersOf({ path, query, starts }: ApiRoute): object[] {
-  const { properties = {}, required = [] } = query ? jsonSchema(query, 'input') : {};
+/** Returns the schema of a route's query or body: its input and extra fields, without those of the path. */
+function fieldsOf(route: ApiRoute, schema = jsonSchema(route.input ?? z.object({}), 'input')): JsonSchema {
+  const variants = schema.oneOf ? 'oneOf' : 'anyOf';
+  if (schema[variants])
+    return { ...schema, [variants]: schema[variants].map((each) => fieldsOf(route, each)) };
+  const inPath = pathFields(route);
+  const { properties: extras } = jsonSchema(z.object(extrasOf(route)), 'input');
+  const own = Object.entries(schema.properties ?? {}).filter(([name]) => !inPath.includes(name));
+  const required = schema.required?.filter((name) => !inPath.includes(name));
+  return {
+    ...schema,
+    properties: { ...extras, ...Object.fromEntries(own) },
+    required: required?.length ? required : undefined,
+  };
+}
+
+function bodyOf(route: ApiRoute): object | undefined {
+  if (takesQuery(route)) return route.upload && fileBody;
+  const schema = fieldsOf(route);
+  const isEmpty = schema.properties && Object.keys(schema.properties).length === 0;
+  return isEmpty
+    ? undefined
+    : { required: Boolean(schema.required ?? !schema.properties), content: json(schema) };
+}
+
+function parametersOf(route: ApiRoute): object[] {
+  const { properties = {}, required = [] }: JsonSchema = takesQuery(route) ? fieldsOf(route) : {};
   return [
-    ...[...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => ({
+    ...paramsIn(route.path).map((name) => ({
       name,
       in: 'path',
       required: true,
@@ -44,12 +69,12 @@ function parametersOf({ path, query, starts }: ApiRoute): object[] {
       description: typeof schema === 'object' ? schema.description : undefined,
       schema,
     })),
-    ...(starts ? [idempotencyKey] : []),
+    ...(route.starts ? [idempotencyKey] : []),
   ];
 }
 
 function operationOf(route: ApiRoute): object {
-  const { id, tag, summary, description, role, body, response, starts, upload, download, on, path } = route;
+  const { id, tag, summary, description, role, output = Done, starts, download, on, path } = route;
   const isDeckWide = on === 'deck' || (!on && !/\{(clusterId|runId)\}/.test(path));
   return {
     operationId: id,
@@ -59,14 +84,11 @@ function operationOf(route: ApiRoute): object {
       .filter(Boolean)
       .join('\n\n'),
     parameters: parametersOf(route),
-    ...(body && {
-      requestBody: { required: !body.safeParse({}).success, content: json(jsonSchema(body, 'input')) },
-    }),
-    ...(upload && { requestBody: fileBody }),
+    requestBody: bodyOf(route),
     responses: {
       [starts ? 202 : 200]: {
         description: starts ? 'Accepted' : 'OK',
-        content: download ? { [download]: binary } : json(jsonSchema(response, 'output')),
+        content: download ? { [download]: binary } : json(jsonSchema(output, 'output')),
       },
       default: { $ref: '#/components/responses/Error' },
     },

@@ -1,3 +1,6 @@
+import { Readable } from 'node:stream';
+import { webStream } from '@/lib/core/http/web-stream';
+import type { AnyRequest, Context } from './request';
 import type { ApiRoute } from './route';
 import { accountRoutes } from './routes/accounts';
 import { alertRuleRoutes } from './routes/alert-rules';
@@ -34,7 +37,6 @@ import { runRoutes } from './routes/runs';
 import { serverMoveRoutes } from './routes/server-move';
 import { serviceRoutes } from './routes/services';
 import { settingRoutes } from './routes/settings';
-import { silenceRoutes } from './routes/silences';
 import { stateRoutes } from './routes/state';
 import { streamRoutes } from './routes/streams';
 import { supportRoutes } from './routes/support';
@@ -47,8 +49,7 @@ import { userRoutes } from './routes/users';
 import { waiverRoutes } from './routes/waivers';
 import { workRoutes } from './routes/work';
 
-/** Every route of /api/v1 except the public /openapi.json. */
-export const apiRoutes: readonly ApiRoute[] = [
+const unmoved: readonly ApiRoute[] = [
   ...tokenRoutes,
   ...clusterRoutes,
   ...draftRoutes,
@@ -88,7 +89,6 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...reportRoutes,
   ...serviceRoutes,
   ...settingRoutes,
-  ...silenceRoutes,
   ...hostMaintenanceRoutes,
   ...streamRoutes,
   ...supportRoutes,
@@ -97,3 +97,23 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...workRoutes,
   ...auditRoutes,
 ];
+
+/** The routes that have no definition in `requests` yet. */
+export const oldRoutes = unmoved.map(
+  (old) =>
+    ({
+      ...old,
+      input: old.body ?? old.query,
+      output: old.response,
+      audit: old.method === 'POST' && old.exempt !== 'reads' ? 'setting.configuration' : undefined,
+      async run(input: Record<string, string>, actor: never, { http, once }: Context) {
+        const inPath = ([name]: [string, unknown]) => old.path.includes(`{${name}}`);
+        const params = Object.fromEntries(Object.entries(input).filter(inPath));
+        const rest = Object.fromEntries(Object.entries(input).filter((each) => !inPath(each)));
+        const result = await old.handle({ params, query: rest, body: rest, actor, once, request: http });
+        return result instanceof Readable
+          ? new Response(webStream(result), { headers: { 'Content-Type': `${old.download}` } })
+          : result;
+      },
+    }) as AnyRequest & { id: string },
+);

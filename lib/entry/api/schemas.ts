@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { StartOptions } from '@/lib/change-control/schemas';
 import { checkNames } from '@/lib/core/cannot-tell';
 import type { RemedyTarget } from '@/lib/core/remedies/target';
 import { CLIENT_IMPACTS, DATA_LOSSES, PRESENCES } from '@/lib/runs/outline-view';
@@ -54,6 +55,10 @@ export const Problem = named(
     requestId: z.string().optional().describe('With CHANGE-REQUESTED: the request that waits for approval.'),
     isTemporary: z.boolean().optional().describe('With AUTH-REQUIRED: whether the token can work again.'),
     fields: z.record(z.string(), Text).optional().describe('Describes the problem with each input field.'),
+    current: z
+      .object({ version: z.string(), value: z.unknown() })
+      .optional()
+      .describe('With SAVE-OUTDATED: what the request would have replaced.'),
   }),
 );
 export type Problem = z.infer<typeof Problem>;
@@ -61,6 +66,17 @@ export type Problem = z.infer<typeof Problem>;
 export const ErrorResponse = named('Error', z.object({ error: Problem }));
 
 export const Done = named('Done', z.object({ done: z.literal(true) }));
+
+export const Note = z.string().trim().max(2000).optional().describe(`${StartOptions.shape.note.description}`);
+
+/** In the input of a save, and in the output of the read that it follows. */
+export const Version = z
+  .string()
+  .max(64)
+  .optional()
+  .describe(
+    'Changes with the settings. If a save sends the one that was read, it fails with SAVE-OUTDATED (409) once they have changed.',
+  );
 
 export const MAY_BE_REQUESTED =
   'If the cluster needs approval and the change weakens its protection, nothing changes yet. The response is then the error `CHANGE-REQUESTED` (409), with the `requestId` for a second user to approve.';

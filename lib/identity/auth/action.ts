@@ -2,7 +2,8 @@ import 'server-only';
 import { headers } from 'next/headers';
 import { unstable_rethrow } from 'next/navigation';
 import type { z } from 'zod';
-import { type PublicError, publicError } from '@/lib/core/http/http';
+import type { ActionResult } from '@/lib/core/http/action-result';
+import { publicError } from '@/lib/core/http/http';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { RoleName } from '@/lib/core/roles';
 import type { Actor } from '@/lib/platform/audit/write';
@@ -10,8 +11,6 @@ import { auditIfDenied } from './denials';
 import { type HandlerOptions, requireUnlocked } from './exemption';
 import { authorize, requireAnywhere } from './scope';
 import { actorOf, requireUser, type SessionUser } from './session';
-
-export type ActionResult<T> = { ok: true; data: T } | { ok: false; error: PublicError };
 
 /** An action has no name at run time, but it is posted to the page that shows it. */
 const currentPage = async () => URL.parse((await headers()).get('referer') ?? '')?.pathname;

@@ -24,7 +24,8 @@ export function endStreamsOfSession({ id, sessionId }: Reader): void {
   open().get(id)?.delete(sessionId);
 }
 
-const readerOf = (ownerId: string, tokenId: string): Reader => ({
+/** An API token counts as one session of its owner. */
+export const readerOf = (ownerId: string, tokenId: string): Reader => ({
   id: ownerId,
   sessionId: `token ${tokenId}`,
 });

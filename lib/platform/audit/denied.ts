@@ -44,6 +44,7 @@ function admit(key: string, attempt: string): number | undefined {
  */
 export async function auditDenied(actor: Actor, record: Omit<AuditRecord, 'outcome'>): Promise<void> {
   const skipped = admit(actor.token?.id ?? actor.userId ?? actor.userName, JSON.stringify(record));
+  actor.outcomes?.add('refused');
   if (skipped === undefined) return;
   const details = { ...record.details, ...(skipped > 0 && { skipped }) };
   try {

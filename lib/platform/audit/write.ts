@@ -1,5 +1,6 @@
 import 'server-only';
 import type { Access } from '@/lib/core/access';
+import { differences } from '@/lib/core/differences';
 import type { RoleName } from '@/lib/core/roles';
 import type { Tx } from '@/lib/platform/db/client';
 import type { AuditAction } from './sentences';
@@ -15,6 +16,10 @@ export interface Actor {
   /** Roles on all clusters. `role` is the one on the cluster that the request is about. */
   access?: Access;
   address?: string;
+  /** Why the user makes this change, or a ticket number. Every entry of the change has it. */
+  note?: string;
+  /** The outcomes that this request has recorded, so that a refusal gets only one entry. */
+  outcomes?: Set<string>;
 }
 
 /** Deck itself, when it acts on a schedule. */
@@ -29,6 +34,8 @@ export interface AuditRecord {
   outcome?: 'ok' | 'refused' | 'failed' | 'begun';
   /** Never a secret. */
   details?: Record<string, unknown>;
+  /** The object before and after the change, without secrets. The fields that differ are stored as `changes`. */
+  change?: { before: unknown; after: unknown };
 }
 
 /** Returns the fields of an audit entry that identify its object. */
@@ -44,6 +51,12 @@ export async function writeAudit(
   actor: Actor,
   record: AuditRecord,
 ): Promise<number> {
+  const changes = record.change && differences(record.change.before, record.change.after);
+  const details = {
+    ...record.details,
+    ...(actor.note && { note: actor.note }),
+    ...(changes?.length && { changes }),
+  };
   const { id } = await tx.auditEntry.create({
     data: {
       userId: actor.userId ?? null,
@@ -54,8 +67,11 @@ export async function writeAudit(
       objectId: record.objectId ?? null,
       objectName: record.objectName ?? null,
       outcome: record.outcome ?? 'ok',
-      ...(record.details ? { details: JSON.parse(JSON.stringify(record.details)) } : {}),
+      ...((record.details || Object.keys(details).length > 0) && {
+        details: JSON.parse(JSON.stringify(details)),
+      }),
     },
   });
+  actor.outcomes?.add(record.outcome ?? 'ok');
   return id;
 }

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import type { RoleName } from '@/lib/core/roles';
 import { handleApi } from '@/lib/entry/api/handle';
-import type { ApiRoute } from '@/lib/entry/api/route';
-import { apiRoutes } from '@/lib/entry/api/routes';
+import { type ApiRoute, apiRoutes } from '@/lib/entry/api/requests';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { createToken } from '@/lib/identity/tokens/tokens';
 import { probing } from './probe';
@@ -31,10 +30,11 @@ export async function addToken(userId: string, role: RoleName, clusterIds: strin
 }
 
 const probe = {
-  query: z.any(),
-  body: z.any(),
-  response: z.any(),
-  handle: ({ actor }: { actor: { role: string } }) => ({ actsAs: actor.role }),
+  input: z.any(),
+  output: z.any(),
+  replaces: undefined,
+  forApi: undefined,
+  run: (_: unknown, actor: { role: string }) => ({ actsAs: actor.role }),
 };
 
 /** Calls a route of /api/v1 with the path parameters in `input`. */
@@ -43,12 +43,18 @@ export async function callApi(
   token: string | undefined,
   input: Record<string, unknown>,
 ): Promise<Answer> {
-  const { query, body, response, handle } = route;
+  const real = {
+    input: route.input,
+    output: route.output,
+    replaces: route.replaces,
+    forApi: route.forApi,
+    run: route.run,
+  };
   if (probing.on && !checksItself(route)) Object.assign(route, probe);
   const path = route.path.replace(/\{(\w+)\}/g, (_, name: string) => String(input[name] ?? 1));
   const headers = new Headers(token ? { authorization: `Bearer ${token}` } : {});
   const answer = await handleApi(new Request(`http://deck/api/v1${path}`, { method: route.method, headers }));
-  Object.assign(route, { query, body, response, handle });
+  Object.assign(route, real);
   const text = await answer.text();
   return { text, code: answer.ok ? undefined : JSON.parse(text).error.code };
 }

@@ -1,9 +1,9 @@
 'use server';
 
 import { redirect } from 'next/navigation';
+import type { ActionResult } from '@/lib/core/http/action-result';
 import { publicError } from '@/lib/core/http/http';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import type { ActionResult } from '@/lib/identity/auth/action';
 import { CodeInput, EnrolInput } from '@/lib/identity/sign-in/schemas';
 import { endWaiting, enrolAtSignIn, takeSecondStep } from '@/lib/identity/sign-in/steps';
 

@@ -2,7 +2,6 @@ import { SilencesPanel } from '@/components/alerts/silences-panel';
 import { listSilences, SilenceInput, silenceableClusters } from '@/lib/alerts/rules/silences';
 import { can } from '@/lib/core/access';
 import { pageUser } from '@/lib/identity/auth/session';
-import { createSilenceAction, endSilenceAction } from './actions';
 
 /** The Silence link of an open alert passes its scope. */
 const Scope = SilenceInput.pick({ rule: true, subject: true }).extend({
@@ -18,8 +17,6 @@ export default async function SilencesPage({ searchParams }: { searchParams: Pro
       clusters={await silenceableClusters(access)}
       maySilenceAll={can(access, 'operator')}
       suggested={can(access, 'viewer', scope?.clusterId) ? scope : undefined}
-      create={createSilenceAction}
-      end={endSilenceAction}
     />
   );
 }

@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream';
+import { download } from '@/lib/core/http/download';
 import { getLocale } from '@/lib/core/i18n/locale';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { auditCsv } from '@/lib/platform/audit/export';
 import { AuditFilter } from '@/lib/platform/audit/queries';
-import { download } from '../../download';
 
 /** The filtered audit log as a file. */
 export const GET = defineRoute(

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
+import { download } from '@/lib/core/http/download';
 import { defineRoute } from '@/lib/identity/auth/route';
-import { download } from '../../download';
 
 const Input = z.object({ file: z.enum(['deck-rules.yml', 'deck-dashboard.json']) });
 

@@ -33,11 +33,11 @@ import {
 } from '@/lib/workspace/accounts/types';
 import { unlockAccount } from '@/lib/workspace/accounts/unlock';
 import { OwnAccountsInput, setOwnAccounts } from '@/lib/workspace/query/own-account';
+import { existingCluster } from '../existing-cluster';
 import { forward } from '../forward';
 import { invalidField } from '../parse';
 import { type ApiRoute, route } from '../route';
 import { Done } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const Names = z.array(z.string());
 const Rights = z.array(z.object({ right: z.string(), allowed: z.boolean(), objects: Names }));

@@ -12,10 +12,10 @@ import { can, notVisible } from '@/lib/core/access';
 import type { Actor } from '@/lib/platform/audit/write';
 import { changesOf } from '../changes';
 import { forward } from '../forward';
+import { byId, requireClusterIds } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';
 import { named, Text } from '../schemas';
-import { byId, requireClusterIds } from './lookups';
 
 const Settings = RuleInput.omit({ kind: true }).extend({
   forS: RuleInput.shape.forS.describe('Seconds for which the problem must last before the alert is raised.'),

@@ -6,10 +6,10 @@ import { PolicyInput } from '@/lib/table-backups/policies/policy-input';
 import { fieldsOf } from '@/lib/table-backups/restore-points/policy-store';
 import { getPolicy, type Policy, policiesOf } from '@/lib/table-backups/restore-points/store';
 import { changesOf } from '../changes';
+import { existingCluster } from '../existing-cluster';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';
 import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const SELECTION =
   'The databases to back up. An empty list means all databases. A database without `tables` includes all its tables.';

@@ -9,10 +9,10 @@ import { isPartial, missingHostsOf, troubleOf, verdictOf } from '@/lib/operation
 import { db } from '@/lib/platform/db/client';
 import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
 import { changesOf } from '../changes';
+import { existingCluster } from '../existing-cluster';
 import { Paging, pageNewest, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
 import { MAY_BE_REQUESTED, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const Location = z.object({ address: z.string(), path: z.string() });
 

@@ -5,9 +5,9 @@ import { ChangeRules, SaveRulesInput, UnlockInput } from '@/lib/change-control/p
 import { freezeOf, rulesOf } from '@/lib/change-control/rules';
 import { saveRules } from '@/lib/change-control/save-rules';
 import { changesOf } from '../changes';
+import { existingCluster } from '../existing-cluster';
 import { type ApiRoute, route } from '../route';
 import { MAY_BE_REQUESTED, named, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const ChangeControl = named(
   'ChangeControl',

@@ -4,10 +4,10 @@ import { ChannelInput, EmailConfig, WebhookConfig } from '@/lib/alerts/channels/
 import { createChannel, deleteChannel, listChannels, updateChannel } from '@/lib/alerts/channels/channels';
 import { testChannel } from '@/lib/alerts/channels/test-channel';
 import { DECK_ITSELF } from '@/lib/platform/announcements/routing';
+import { byId, requireClusterIds } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';
 import { named, Time } from '../schemas';
-import { byId, requireClusterIds } from './lookups';
 
 const Channel = named(
   'Channel',

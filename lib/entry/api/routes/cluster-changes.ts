@@ -2,10 +2,10 @@ import 'server-only';
 import { z } from 'zod';
 import { planChanges } from '@/lib/operations/apply/changes';
 import { ChangesInput } from '@/lib/operations/apply/schemas';
+import { existingCluster } from '../existing-cluster';
 import { type ApiRoute, route } from '../route';
 import { Finding, Text } from '../schemas';
 import { requireKnown } from './drafts';
-import { existingCluster } from './existing-cluster';
 
 const Change = z.object({
   operation: z.string().describe('An operation, `resume` for a run, or `backup-schedule`.'),

@@ -15,10 +15,10 @@ import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { conditionOf, isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
 import { Answers, publishedAnswers } from '../answers';
+import { requireDeployed } from '../existing-cluster';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
 import { named, Text, Time } from '../schemas';
-import { requireDeployed } from './existing-cluster';
 import { badgeFields, Nature } from './health';
 
 const Health = named(

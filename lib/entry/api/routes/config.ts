@@ -4,11 +4,11 @@ import { settleRevisions } from '@/lib/cluster/revisions/store';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { shownConfig, shownDrift, shownRevision } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';
+import { existingCluster } from '../existing-cluster';
 import { numberCursor, Paging, pageOf, toPage } from '../paging';
 import { invalidField } from '../parse';
 import { type ApiRoute, route } from '../route';
 import { FileDiff, Finding, named, Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const Document = z.object({
   key: z

@@ -18,10 +18,10 @@ import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { editedDraft, shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';
 import { renewDeckAccount } from '@/lib/workspace/query/renew-deck-account';
+import { existingCluster } from '../existing-cluster';
 import { invalidField } from '../parse';
 import { type ApiRoute, command, route } from '../route';
 import { Finding, named, Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const Draft = named(
   'Draft',

@@ -7,10 +7,10 @@ import { areas, type HealthView, levels, verdicts } from '@/lib/health/types';
 import { healthView } from '@/lib/health/view';
 import { isWriteProbeOn, setWriteProbe, WriteProbeInput } from '@/lib/health/write-probe';
 import { Answers, publishedAnswers } from '../answers';
+import { existingCluster } from '../existing-cluster';
 import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 export const Nature = z.enum(['broken', 'risk', 'past']).describe('Broken now, a risk, or an earlier event.');
 

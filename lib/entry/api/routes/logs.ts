@@ -6,9 +6,9 @@ import { logPage } from '@/lib/monitoring/logs/page';
 import { FollowQuery, PageQuery } from '@/lib/monitoring/logs/request';
 import { logLevels } from '@/lib/monitoring/logs/types';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
+import { existingCluster } from '../existing-cluster';
 import { type ApiRoute, route } from '../route';
 import { Problem, Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 /** The token is checked on each connection, so one that has expired reads for no longer than this. */
 const STREAM_SECONDS = 30;

@@ -8,9 +8,9 @@ import { checkFully } from '@/lib/cluster/compatibility/full-check';
 import { clusterLicences } from '@/lib/operations/licence/gather-facts';
 import { storeKept } from '@/lib/operations/licence/host-files';
 import { autoRestartChange, comeBackAfter } from '@/lib/operations/services/auto-restart';
+import { existingCluster } from '../existing-cluster';
 import { type ApiRoute, route } from '../route';
 import { Problem, Started, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const LicenceFile = z.object({ name: z.string(), sha256: z.string(), error: Problem.optional() });
 const Details = z.array(z.unknown()).describe('The structure of these items may change.');

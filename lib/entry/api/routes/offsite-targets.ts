@@ -12,11 +12,11 @@ import {
   saveTarget,
 } from '@/lib/table-backups/offsite-storage/targets';
 import { changesOf } from '../changes';
+import { existingCluster } from '../existing-cluster';
+import { byId, requireClusterIds } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';
 import { named, Text } from '../schemas';
-import { existingCluster } from './existing-cluster';
-import { byId, requireClusterIds } from './lookups';
 
 const Target = named(
   'OffsiteTarget',

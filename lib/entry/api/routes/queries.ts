@@ -10,9 +10,9 @@ import { checkedPeriod, durationOf } from '@/lib/workspace/workload/period';
 import { progressResponse, type Watched, type Wording } from '@/lib/workspace/workload/progress-response';
 import type { Period } from '@/lib/workspace/workload/types';
 import { workloadOf } from '@/lib/workspace/workload/workload';
+import { existingCluster } from '../existing-cluster';
 import { type ApiRoute, type Call, route } from '../route';
 import { EpochMs, named, Text } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const EpochOrMoment = z
   .string()

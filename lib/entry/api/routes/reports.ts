@@ -5,10 +5,10 @@ import { notVisible } from '@/lib/core/access';
 import { createReport } from '@/lib/health/reports/create';
 import { reportById, reportsView } from '@/lib/health/reports/queries';
 import { ScheduleInput, saveReportSchedule } from '@/lib/health/reports/schedule';
+import { existingCluster } from '../existing-cluster';
 import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { EpochMs, Problem, Text } from '../schemas';
-import { existingCluster } from './existing-cluster';
 import { Health, publishedHealth } from './health';
 
 const Reports = z.object({

@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { answersFor } from '@/lib/alerts/incidents/answers';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { Answers, publishedAnswers } from '../answers';
+import { requireDeployed } from '../existing-cluster';
 import { type ApiRoute, route } from '../route';
 import { EpochMs } from '../schemas';
-import { requireDeployed } from './existing-cluster';
 
 const Answer = z.enum(['yes', 'no', 'unknown']);
 

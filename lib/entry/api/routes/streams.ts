@@ -10,10 +10,10 @@ import {
 } from '@/lib/monitoring/streams/schemas';
 import { streamsView } from '@/lib/monitoring/streams/view';
 import { pathStates } from '@/lib/monitoring/streams/view-types';
+import { existingCluster } from '../existing-cluster';
 import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { Text } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const listed = <S extends z.ZodType>(row: S) => z.object({ rows: z.array(row), total: z.number() });
 const figure = z.number().optional();

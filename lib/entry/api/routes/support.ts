@@ -4,10 +4,10 @@ import { z } from 'zod';
 import { bundleOf, bundleZip, discardBundle, startBundle } from '@/lib/health/support/bundles';
 import { BundleInput, BundleKey, TraceInput } from '@/lib/health/support/schemas';
 import { listTraces, takeStackTrace, traceText } from '@/lib/health/support/stack-traces';
+import { existingCluster } from '../existing-cluster';
 import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { EpochMs, Text } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const Support = z.object({
   bundle: z

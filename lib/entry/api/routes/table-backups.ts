@@ -10,10 +10,10 @@ import { keptTables } from '@/lib/table-backups/restore/list-kept';
 import { CONDITIONS, detailedCondition } from '@/lib/table-backups/restore-points/evidence';
 import { hasDropPin, pinReason } from '@/lib/table-backups/restore-points/pin-note';
 import { getPoint, type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
+import { existingCluster } from '../existing-cluster';
 import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
 import { type ApiRoute, route } from '../route';
 import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const RestorePoint = named(
   'RestorePoint',

@@ -5,11 +5,11 @@ import { createUser } from '@/lib/identity/auth/create-user';
 import { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
 import { deleteUser, grantableClusters, listUsers, updateUser } from '@/lib/identity/auth/update-user';
 import { changesOf } from '../changes';
+import { byId } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
 import { invalidField } from '../parse';
 import { type ApiRoute, command, route } from '../route';
 import { named, Time } from '../schemas';
-import { byId } from './lookups';
 
 const User = named(
   'User',

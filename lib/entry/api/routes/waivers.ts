@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { listWaivers, RevokeInput, revokeWaiver, waiveCheck } from '@/lib/change-control/waivers';
 import { checkNames, waivableChecks } from '@/lib/core/cannot-tell';
 import { serverVersionOf } from '@/lib/runs/waivers';
+import { existingCluster } from '../existing-cluster';
 import { type ApiRoute, route } from '../route';
 import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
-import { existingCluster } from './existing-cluster';
 
 const described = { check: z.string(), givesUp: Text.describe('The protection that a waiver gives up.') };
 

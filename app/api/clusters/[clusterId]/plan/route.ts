@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { download } from '@/lib/core/http/download';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { planOf } from '@/lib/operations/operation';
 import { planScript } from '@/lib/runs/script';
-import { download } from '../../../download';
 
 /** In a query, `declined` lists the options that are off. */
 const Query = z.preprocess(({ declined, ...query }: Record<string, unknown>) => {

@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { download } from '@/lib/core/http/download';
 import { getLocale } from '@/lib/core/i18n/locale';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { logTextStream } from '@/lib/runs/log-download';
 import { getRunPlan, logPage } from '@/lib/runs/queries';
-import { download } from '../../../download';
 
 const Query = z.object({
   runId: z.string(),

@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { download } from '@/lib/core/http/download';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { getRunPlan } from '@/lib/runs/queries';
 import { planScript } from '@/lib/runs/script';
-import { download } from '../../../download';
 
 /** The run's plan as a downloadable shell script. It contains complete config files, including values that viewers may not see. */
 export const GET = defineRoute('operator', z.object({ runId: z.string() }), async ({ runId }) => {

@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream';
 import { z } from 'zod';
+import { download } from '@/lib/core/http/download';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { resultCsv } from '@/lib/workspace/query/shell';
-import { download } from '../../../../download';
 
 const OfShell = z.object({ shellId: z.string() });
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { notVisible } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
-import { invalidField } from '../parse';
+import { invalidField } from './parse';
 
 /** Returns the item of a short list. Throws NOT-FOUND. */
 export function byId<T extends { id: string }>(items: T[], id: string): T {

@@ -1,0 +1,53 @@
+'use client';
+
+import type { ReactNode } from 'react';
+import type { Difference } from '@/lib/core/differences';
+import { useLocale, useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { detailWords, valueWords } from '@/lib/platform/audit/details';
+
+const beforeAndAfter: [Text, Text] = [
+  { en: 'Before', zh: '变更前' },
+  { en: 'After', zh: '变更后' },
+];
+const cell = 'py-1 pr-3 text-left align-top [overflow-wrap:anywhere]';
+
+/** The fields that differ between two states of an object, with both values. */
+export function Differences({
+  changes,
+  heads = beforeAndAfter,
+}: {
+  changes: Difference[];
+  heads?: [Text, Text];
+}): ReactNode {
+  const t = useT();
+  const locale = useLocale();
+  const shown = (value: unknown): ReactNode =>
+    [value]
+      .flat()
+      .map((each) => valueWords(each, locale))
+      .filter(Boolean)
+      .join('\n') || t({ en: 'none', zh: '无' });
+  return (
+    <table className="w-full text-[13px]">
+      <thead>
+        <tr>
+          {[{ en: 'Field', zh: '项目' }, ...heads].map((head) => (
+            <th key={head.en} className={`${cell} font-medium`}>
+              {t(head)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody className="whitespace-pre-line">
+        {changes.map(({ field, before, after }) => (
+          <tr key={field.join('\n')} className="border-line border-t">
+            <td className={cell}>{field.map((key) => t(detailWords(key))).join(' › ')}</td>
+            <td className={cell}>{shown(before)}</td>
+            <td className={cell}>{shown(after)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

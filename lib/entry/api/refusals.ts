@@ -1,0 +1,79 @@
+import 'server-only';
+import { isNotVisible } from '@/lib/core/access';
+import { isAppError, isUnexpected } from '@/lib/core/errors';
+import { publicError } from '@/lib/core/http/http';
+import { logger } from '@/lib/core/logger';
+import { clusterOf } from '@/lib/identity/auth/scope';
+import { auditDenied } from '@/lib/platform/audit/denied';
+import { type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { catalogOf } from './names/resolve';
+import type { AnyRequest, Caller } from './request';
+
+/** The codes that deny a user something, as opposed to reporting a mistake, a conflict or a fault. */
+const DENIED = [
+  'AUTH-FORBIDDEN',
+  'ACCESS-PATH',
+  'ACCESS-SHELL',
+  'ACCESS-TOKEN-LIMIT',
+  'CHANGE-LOCKED',
+  'CHANGE-CONTROLLED',
+  'CHANGE-NOT-REQUESTER',
+  'CHANGE-OVERRIDE-FORBIDDEN',
+];
+
+interface Attempt {
+  request: AnyRequest;
+  actor: Caller;
+  source: string | undefined;
+  /** The user's role was checked, and is enough. */
+  isAdmitted: boolean;
+  /** Not validated, and may hold secrets. Only fields that name an object are stored. */
+  fields: Record<string, unknown>;
+}
+
+const short = (value: unknown): string | undefined =>
+  typeof value === 'string' ? value.slice(0, 200) : undefined;
+
+/** Returns the name of what a request is about, other than its cluster. */
+async function objectOf({ fields, actor: { access } }: Attempt): Promise<string | undefined> {
+  for (const [field, id] of Object.entries(fields)) {
+    const catalog = field === 'clusterId' || typeof id !== 'string' ? undefined : catalogOf(field);
+    const found = (await catalog?.list({ access }))?.find((each) => each.id === id);
+    if (found && !fields.name) return found.name;
+  }
+  return short(fields.name ?? fields.username ?? fields.fix);
+}
+
+async function recordOf(attempt: Attempt): Promise<Omit<AuditRecord, 'action'>> {
+  const { fields } = attempt;
+  const id = (await clusterOf(fields)) ?? (await clusterOf(fields.input));
+  const cluster = id && (await db().cluster.findUnique({ where: { id }, select: { name: true } }));
+  const object = await objectOf(attempt);
+  return {
+    ...(cluster ? about('cluster', id, cluster.name) : { objectName: object }),
+    details: { kind: short(fields.kind) ?? attempt.request.operation, object },
+  };
+}
+
+/** Audits a change that ended in an error, unless its handler has done so with more detail. Never throws. */
+export async function auditRefusal(error: unknown, attempt: Attempt): Promise<void> {
+  const { request, actor, source, isAdmitted } = attempt;
+  const isDenial = isAppError(error) && (DENIED.includes(error.code) || isNotVisible(error));
+  const action = isDenial ? 'access.denied' : request.audit;
+  if (!action || actor.outcomes?.has('refused') || actor.outcomes?.has('failed')) return;
+  try {
+    const { code, text, fields, requestId } = publicError(error);
+    // The change waits for approval, and has its own entry.
+    if (requestId) return;
+    const { details, ...object } = await recordOf(attempt);
+    const why = code === 'INVALID' && fields ? { invalid: Object.keys(fields).slice(0, 20).map(short) } : {};
+    const denial = isDenial && { attempted: request.audit, request: short(source) };
+    const record = { action, ...object, details: { ...denial, ...details, code, reason: text, ...why } };
+    // Users without the role must not be able to fill the log.
+    if (isDenial || !isAdmitted) await auditDenied(actor, record);
+    else await writeAudit(db(), actor, { ...record, outcome: isUnexpected(code) ? 'failed' : 'refused' });
+  } catch (thrown) {
+    logger().warn({ err: thrown }, 'could not audit a refused request');
+  }
+}

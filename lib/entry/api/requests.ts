@@ -1,0 +1,34 @@
+import type { AnyRequest } from './request';
+import { silences } from './requests/silences';
+import { oldRoutes } from './routes';
+
+/** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
+const requests = {
+  ...silences,
+};
+
+type Requests = typeof requests;
+type TypesOf<N extends RequestName> = NonNullable<Requests[N]['types']>;
+
+export type RequestName = keyof Requests;
+/** The requests that replace a value, and so need its version. */
+export type SaveName = { [N in RequestName]: [Replaced<N>] extends [never] ? never : N }[RequestName];
+export type InputOf<N extends RequestName> = TypesOf<N>['input'];
+export type ResultOf<N extends RequestName> = TypesOf<N>['result'];
+export type Replaced<N extends RequestName> = TypesOf<N>['replaced'];
+
+export const allRequests: ReadonlyMap<string, AnyRequest> = new Map<string, AnyRequest>([
+  ...oldRoutes.map((route) => [route.id, route] as const),
+  ...Object.entries<AnyRequest>(requests),
+]);
+
+export const requestNamed = (name: string): AnyRequest | undefined => allRequests.get(name);
+
+export type ApiRoute = AnyRequest & { id: string; path: string };
+
+/** Every route of /api/v1 except the public /openapi.json. */
+export const apiRoutes: readonly ApiRoute[] = [...allRequests].flatMap(([id, request]) => {
+  const { path, also } = request;
+  if (path === undefined) return [];
+  return [{ ...request, id, path }, ...(also ? [{ ...request, ...also, also: { ...also, path } }] : [])];
+});

@@ -1,0 +1,43 @@
+import 'server-only';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
+import { AppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { versionOf } from '@/lib/core/versions';
+import { invalidField } from './parse';
+import type { AnyRequest, Caller } from './request';
+
+interface Save {
+  input: Record<string, unknown>;
+  actor: Caller;
+  version: string | undefined;
+}
+
+const outdated = (value: unknown): AppError =>
+  new AppError('SAVE-OUTDATED', {
+    en: 'This was changed after you read it, so Deck saved nothing.',
+    zh: '该内容在您读取之后已被修改，因此 Deck 未保存任何内容。',
+    remedy: {
+      en: 'Compare your input with the current values before you save again.',
+      zh: '请先将您的输入与当前值对比，再重新保存。',
+    },
+    current: { version: versionOf(value), value },
+  });
+
+/** Runs a save, unless the value that it replaces no longer has the given version. Only a token may give none. */
+export function saveIfCurrent(
+  { replaces, audit }: AnyRequest,
+  { input, actor, version }: Save,
+  save: () => Promise<unknown>,
+): Promise<{ result: unknown; saved?: unknown }> {
+  if (version === undefined && !actor.token)
+    invalidField(['version'], { en: 'Reload the page, and save again.', zh: '请刷新页面后重新保存。' });
+  const read = async (): Promise<unknown> => (await replaces?.(input, actor)) ?? null;
+  // Otherwise two saves of one version would both pass.
+  return singleton('saves', keyedMutex)(`${audit} ${input.clusterId}`, async () => {
+    const current = version === undefined ? undefined : await read();
+    if (current !== undefined && versionOf(current) !== version) throw outdated(current);
+    const result = await save();
+    // The save has succeeded, whatever this read says. Without it, the form's next save shows the difference.
+    return { result, saved: actor.token ? undefined : await read().catch(() => undefined) };
+  });
+}
