@@ -9,7 +9,6 @@ import { TabOwner } from '@/components/entry/shell/tab-owner';
 import { UserMenu } from '@/components/entry/shell/user-menu';
 import { DiskNotice } from '@/components/monitoring/status/disk-notice';
 import { LiveProvider } from '@/components/monitoring/status/live-provider';
-import { WaiveProvider } from '@/components/operations/review/waive-provider';
 import { visibleProblems } from '@/lib/cluster/records/connection-problems';
 import { heldItems } from '@/lib/continuity/restore/held-items';
 import { diskFull } from '@/lib/core/errors';
@@ -22,7 +21,6 @@ import { liveNow } from '@/lib/monitoring/status/status';
 import { shownHold } from '@/lib/platform/settings/restore-hold';
 import { keyState } from '@/lib/platform/settings/saved-key';
 import { signOutAction } from './actions';
-import { waiveCheckAction } from './clusters/waiver-actions';
 
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const user = await currentUser();
@@ -53,7 +51,7 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
             {held.length > 0 ? (
               <RestoreNotice count={held.length} mayConfirm={user.access.deck === 'administrator'} />
             ) : null}
-            <WaiveProvider action={waiveCheckAction}>{children}</WaiveProvider>
+            {children}
           </main>
         </div>
       </LiveProvider>

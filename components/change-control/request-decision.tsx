@@ -2,20 +2,15 @@
 
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
+import { DryRun } from '@/components/operations/review/dry-run';
 import { ChooseTime, StartFields } from '@/components/operations/review/start-fields';
 import { checkTerms, noTerms } from '@/components/operations/review/start-terms';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import type {
-  Approved,
-  ApproverControl,
-  RequestRef,
-  RequestSummary,
-  StartOptions,
-} from '@/lib/change-control/schemas';
+import type { ApproverControl } from '@/lib/change-control/schemas';
 import { useT, useZone } from '@/lib/core/i18n/client';
 
 const REFRESH_MS = 5000;
@@ -30,15 +25,11 @@ export function RefreshWhileOpen() {
   return null;
 }
 
-interface WithdrawProps {
-  which: RequestRef;
-  withdraw: Action<RequestRef, void>;
-}
+type Which = { clusterId: string; requestId: string };
 
-export function WithdrawRequest({ which, withdraw }: WithdrawProps) {
+export function WithdrawRequest({ which }: { which: Which }) {
   const t = useT();
-  const router = useRouter();
-  const { run, busy, error } = useAction(withdraw, { done: () => router.refresh() });
+  const { run, busy, error } = useAction('withdrawRequest');
   return (
     <>
       <ErrorNotice error={error} />
@@ -49,34 +40,31 @@ export function WithdrawRequest({ which, withdraw }: WithdrawProps) {
   );
 }
 
+export function RequestDryRun({ which }: { which: Which }) {
+  return <DryRun request={which} preview={(input) => send('dryRunRequest', input)} />;
+}
+
 interface Props {
-  request: Pick<RequestSummary, 'id' | 'clusterId' | 'state' | 'startAt'>;
+  which: Which;
+  startAt: string | null;
+  /** Otherwise the user can only reject. */
+  mayApprove: boolean;
   control: ApproverControl;
   /** A setting takes effect at the approval, so it has no start time. */
   isSetting: boolean;
-  approve: Action<RequestRef & StartOptions, Approved>;
-  reject: Action<RequestRef & Pick<StartOptions, 'note'>, void>;
 }
 
 /** Lets a second user approve a request, for now or for later, or reject it. */
-export function RequestDecision({
-  request: { id, clusterId, state, startAt },
-  control,
-  isSetting,
-  approve,
-  reject,
-}: Props) {
+export function RequestDecision({ which, startAt, mayApprove, control, isSetting }: Props) {
   const t = useT();
   const router = useRouter();
   const [terms, setTerms] = useState(noTerms);
   const verdict = checkTerms(control, terms, useZone(), startAt ? Date.parse(startAt) : 0);
-  const refresh = () => router.refresh();
-  const approving = useAction(approve, {
-    done: (outcome) => (outcome.state === 'started' ? router.push(`/runs/${outcome.runId}`) : refresh()),
-    failed: refresh,
+  const approving = useAction('approveRequest', {
+    done: (outcome) => outcome.state === 'started' && router.push(`/runs/${outcome.runId}`),
+    failed: () => router.refresh(),
   });
-  const rejecting = useAction(reject, { done: refresh });
-  const pending = state === 'pending';
+  const rejecting = useAction('rejectRequest');
   const timing =
     terms.when !== undefined || startAt !== null
       ? { en: 'Approve for later', zh: '批准并定时执行' }
@@ -86,7 +74,7 @@ export function RequestDecision({
   return (
     <Panel title={t({ en: 'Your decision', zh: '审批' })}>
       <div className="flex flex-col gap-3 px-4 py-3">
-        {pending && !isSetting ? (
+        {mayApprove && !isSetting ? (
           <>
             <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
             <ChooseTime terms={terms} onChange={setTerms} />
@@ -101,15 +89,15 @@ export function RequestDecision({
         />
         <ErrorNotice error={approving.error ?? rejecting.error} />
         <div data-footer className="flex justify-end gap-2">
-          <Button busy={rejecting.busy} onClick={() => rejecting.run({ clusterId, id, note: terms.note })}>
+          <Button busy={rejecting.busy} onClick={() => rejecting.run({ ...which, note: terms.note })}>
             {t({ en: 'Reject', zh: '驳回' })}
           </Button>
-          {pending ? (
+          {mayApprove ? (
             <Button
               kind="primary"
               busy={approving.busy}
               blocked={verdict.why && t(verdict.why)}
-              onClick={() => approving.run({ clusterId, id, ...verdict.options })}
+              onClick={() => approving.run({ ...which, ...verdict.options })}
             >
               {t(isSetting ? { en: 'Approve and apply', zh: '批准并生效' } : verb)}
             </Button>

@@ -3,14 +3,16 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { orRequest } from '@/components/form/or-request';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { ZoneField } from '@/components/form/zone-field';
 import { Button } from '@/components/ui/button';
 import { useCloseDialog } from '@/components/ui/dialog-button';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import type { ChangeRules, SaveRulesInput } from '@/lib/change-control/policy-schema';
+import type { ChangeRules } from '@/lib/change-control/policy-schema';
+import { savedRules } from '@/lib/change-control/words';
 import { typedForm } from '@/lib/core/format/offset-zone';
 import { zoneProblem } from '@/lib/core/format/typed-zone';
 import { useT, useZone } from '@/lib/core/i18n/client';
@@ -22,7 +24,6 @@ interface Props {
   clusterId: string;
   /** Without saved rules, the form starts with the user's time zone. */
   initial: ChangeRules & { saved: boolean };
-  save: Action<SaveRulesInput, void>;
 }
 
 const tradingDay = { days: [1, 2, 3, 4, 5], from: '09:00', to: '15:30', holdsRuns: true };
@@ -42,7 +43,7 @@ const rowProps = <T,>(list: T[], index: number, set: (list: T[]) => void) => ({
 });
 
 /** The change control settings of one cluster, for administrators. */
-export function RulesForm({ clusterId, initial, save }: Props) {
+export function RulesForm({ clusterId, initial }: Props) {
   const t = useT();
   const router = useRouter();
   const close = useCloseDialog();
@@ -55,7 +56,7 @@ export function RulesForm({ clusterId, initial, save }: Props) {
     exceptions: initial.exceptions.map((each) => ({ holdsRuns: each.kind === 'open', ...each })),
   });
   const set = (part: Partial<ChangeRules>) => setRules({ ...rules, ...part });
-  const saving = useAction(orRequest(save), {
+  const saving = useAction(orRequest(useSave('updateChangeControl', savedRules(initial))), {
     done: () => {
       close();
       router.refresh();

@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { orRequest } from '@/components/form/or-request';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -16,15 +16,16 @@ import { useT } from '@/lib/core/i18n/client';
 interface Props {
   clusterId: string;
   unlockedUntil: number | null;
-  /** Absent unless the user is an administrator. */
-  unlock: Action<UnlockInput, void> | undefined;
+  mayUnlock: boolean;
 }
 
-function UnlockForm({ clusterId, unlockedUntil, unlock }: Props & { unlock: Action<UnlockInput, void> }) {
+const unlock = orRequest((input: UnlockInput) => send('unlockDirectChanges', input));
+
+function UnlockForm({ clusterId, unlockedUntil }: Props) {
   const t = useT();
   const router = useRouter();
   const [reason, setReason] = useState('');
-  const { run, busy, error } = useAction(orRequest(unlock), { done: () => router.refresh() });
+  const { run, busy, error } = useAction(unlock, { done: () => router.refresh() });
   return (
     <>
       <Form
@@ -54,7 +55,7 @@ function UnlockForm({ clusterId, unlockedUntil, unlock }: Props & { unlock: Acti
 }
 
 /** Shows that changes outside runs are locked, and lets an administrator unlock them. */
-export function UnlockPanel({ unlock, ...props }: Props) {
+export function UnlockPanel(props: Props) {
   const t = useT();
   const { time } = useWhen();
   const until = props.unlockedUntil && time(new Date(props.unlockedUntil));
@@ -72,7 +73,7 @@ export function UnlockPanel({ unlock, ...props }: Props) {
                 zh: '直接变更锁定期间，您不能修改 DolphinDB 账户、关闭会话或修复主机，也不能在“数据 → 查询”页以集群管理员账户执行脚本。',
               })}
         </p>
-        {unlock ? <UnlockForm {...props} unlock={unlock} /> : null}
+        {props.mayUnlock ? <UnlockForm {...props} /> : null}
       </div>
     </Panel>
   );

@@ -1,7 +1,7 @@
 import { span } from '@/lib/core/format/when';
 import type { Text } from '@/lib/core/text';
 import type { Freeze } from './calendar';
-import type { FreezeException, FreezeWindow } from './policy-schema';
+import type { ChangeRules, FreezeException, FreezeWindow } from './policy-schema';
 import type { Control } from './schemas';
 
 /** Monday first. */
@@ -31,6 +31,15 @@ export function freezeLines(entries: (FreezeWindow | FreezeException)[]): Text[]
       : { en, zh };
   });
 }
+
+/** Returns all that a save of the settings replaces, as people read it. */
+export const savedRules = ({ approval, lockDirect, timeZone, windows, exceptions }: ChangeRules) => ({
+  approval,
+  lockDirect,
+  timeZone,
+  windows: freezeLines(windows),
+  exceptions: freezeLines(exceptions),
+});
 
 export function windowText({ days, from, to }: FreezeWindow): Text {
   const names = weekdays.filter((_, index) => days.includes(index + 1));

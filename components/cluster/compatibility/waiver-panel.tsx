@@ -2,13 +2,13 @@
 
 import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
-import type { RevokeInput, WaiverView } from '@/lib/change-control/waivers';
+import type { WaiverView } from '@/lib/change-control/waivers';
 import { actorName } from '@/lib/core/format/actor-name';
 import { useT } from '@/lib/core/i18n/client';
 
@@ -16,14 +16,13 @@ interface Props {
   clusterId: string;
   waivers: WaiverView[];
   mayRevoke: boolean;
-  revoke: Action<RevokeInput, void>;
 }
 
-function Waiver({ waiver, clusterId, mayRevoke, revoke }: Props & { waiver: WaiverView }): ReactNode {
+function Waiver({ waiver, clusterId, mayRevoke }: Props & { waiver: WaiverView }): ReactNode {
   const { check, givesUp, version, inForce, createdBy, createdAt } = waiver;
   const t = useT();
   const router = useRouter();
-  const { run, busy, error } = useAction(revoke, {
+  const { run, busy, error } = useAction('revokeWaiver', {
     done: () => router.refresh(),
     success: { en: 'Waiver revoked.', zh: '已撤销豁免。' },
   });

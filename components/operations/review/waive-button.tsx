@@ -1,9 +1,9 @@
 'use client';
 
-import { type ReactNode, type SyntheticEvent, useContext, useState } from 'react';
+import { type ReactNode, type SyntheticEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { orRequest } from '@/components/form/or-request';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -11,7 +11,6 @@ import { Notice } from '@/components/ui/notice';
 import type { WaiveInput } from '@/lib/change-control/waivers';
 import { type CheckName, cannotTellSentence, waivableChecks } from '@/lib/core/cannot-tell';
 import { useT } from '@/lib/core/i18n/client';
-import { WaiveAction } from './waive-provider';
 
 interface Props extends WaiveInput {
   onWaived: (check: CheckName) => void;
@@ -23,17 +22,20 @@ const stop = (event: SyntheticEvent): void => event.stopPropagation();
 /** React passes these events on through a portal, where they would start or close the surrounding review. */
 const contained = { onSubmit: stop, onClose: stop };
 
-type DialogProps = Props & { action: Action<WaiveInput, void>; onClose: () => void };
+type DialogProps = Props & { onClose: () => void };
 
-function WaiveDialog({ clusterId, check, onWaived, resumes, action, onClose }: DialogProps): ReactNode {
+function WaiveDialog({ clusterId, check, onWaived, resumes, onClose }: DialogProps): ReactNode {
   const t = useT();
-  const { run, busy, error } = useAction(orRequest(action), {
-    success: { en: `The check “${check}” is waived.`, zh: `已豁免“${check}”检查。` },
-    done() {
-      onClose();
-      onWaived(check);
+  const { run, busy, error } = useAction(
+    orRequest((input: WaiveInput) => send('waiveCheck', input)),
+    {
+      success: { en: `The check “${check}” is waived.`, zh: `已豁免“${check}”检查。` },
+      done() {
+        onClose();
+        onWaived(check);
+      },
     },
-  });
+  );
   return (
     <ConfirmDialog
       open
@@ -64,9 +66,7 @@ function WaiveDialog({ clusterId, check, onWaived, resumes, action, onClose }: D
 /** For administrators. It brings the table of checks, so load it lazily. */
 export default function WaiveButton(props: Props): ReactNode {
   const t = useT();
-  const action = useContext(WaiveAction);
   const [isOpen, setOpen] = useState(false);
-  if (!action) return null;
   return (
     <>
       <Button small className="self-start" onClick={() => setOpen(true)}>
@@ -75,7 +75,7 @@ export default function WaiveButton(props: Props): ReactNode {
       {isOpen
         ? createPortal(
             <div {...contained}>
-              <WaiveDialog {...props} action={action} onClose={() => setOpen(false)} />
+              <WaiveDialog {...props} onClose={() => setOpen(false)} />
             </div>,
             document.body,
           )

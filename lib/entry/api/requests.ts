@@ -1,10 +1,14 @@
 import type { AnyRequest } from './request';
+import { approvals } from './requests/approvals';
+import { changeControl } from './requests/change-control';
 import { silences } from './requests/silences';
 import { oldRoutes } from './routes';
 
 /** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
 const requests = {
   ...silences,
+  ...approvals,
+  ...changeControl,
 };
 
 type Requests = typeof requests;

@@ -8,7 +8,6 @@ import { alertRoutes } from './routes/alerts';
 import { auditRoutes } from './routes/audit';
 import { backupPolicyRoutes } from './routes/backup-policies';
 import { backupRoutes } from './routes/backups';
-import { changeControlRoutes } from './routes/change-control';
 import { channelRoutes } from './routes/channels';
 import { clusterChangeRoutes } from './routes/cluster-changes';
 import { clusterRoutes } from './routes/clusters';
@@ -32,7 +31,6 @@ import { packageRoutes } from './routes/packages';
 import { pluginRoutes } from './routes/plugins';
 import { replicaRoutes } from './routes/replicas';
 import { reportRoutes } from './routes/reports';
-import { requestRoutes } from './routes/requests';
 import { runRoutes } from './routes/runs';
 import { serverMoveRoutes } from './routes/server-move';
 import { serviceRoutes } from './routes/services';
@@ -46,7 +44,6 @@ import { timePartitionRoutes } from './routes/time-partitions';
 import { tokenRoutes } from './routes/token';
 import { upgradeRoutes } from './routes/upgrades';
 import { userRoutes } from './routes/users';
-import { waiverRoutes } from './routes/waivers';
 import { workRoutes } from './routes/work';
 
 const unmoved: readonly ApiRoute[] = [
@@ -64,7 +61,6 @@ const unmoved: readonly ApiRoute[] = [
   ...configRoutes,
   ...operationRoutes,
   ...runRoutes,
-  ...requestRoutes,
   ...openItemRoutes,
   ...backupRoutes,
   ...tableBackupRoutes,
@@ -79,8 +75,6 @@ const unmoved: readonly ApiRoute[] = [
   ...backupPolicyRoutes,
   ...accountRoutes,
   ...alertRuleRoutes,
-  ...changeControlRoutes,
-  ...waiverRoutes,
   ...channelRoutes,
   ...configRepairRoutes,
   ...connectionRoutes,

@@ -1,7 +1,7 @@
 import type { Started } from '@/lib/change-control/schemas';
 import { singleLine } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
-import type { RequestView } from '@/lib/entry/api/routes/requests';
+import type { RequestView } from '@/lib/entry/api/requests/approvals';
 import { UsageError } from '../usage-error';
 import { askToContinue } from './ask';
 import { printSections } from './consent';

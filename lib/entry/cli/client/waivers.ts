@@ -1,7 +1,7 @@
 import { actorName } from '@/lib/core/format/actor-name';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
-import type { Waivers } from '@/lib/entry/api/routes/waivers';
+import type { Waivers } from '@/lib/entry/api/requests/change-control';
 import { UsageError } from '../usage-error';
 import { askToContinue, notConfirmed } from './ask';
 import type { ClientCommand, Context } from './context';

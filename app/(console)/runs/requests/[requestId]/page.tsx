@@ -3,11 +3,11 @@ import { notFound } from 'next/navigation';
 import {
   RefreshWhileOpen,
   RequestDecision,
+  RequestDryRun,
   WithdrawRequest,
 } from '@/components/change-control/request-decision';
 import { RequestFacts } from '@/components/change-control/request-facts';
 import { DocumentDiffs } from '@/components/operations/configure/document-diffs';
-import { DryRun } from '@/components/operations/review/dry-run';
 import { ReviewBody } from '@/components/operations/review/review-body';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -23,12 +23,6 @@ import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import {
-  approveRequestAction,
-  dryRunRequestAction,
-  rejectRequestAction,
-  withdrawRequestAction,
-} from '../actions';
 
 export const metadata: Metadata = { title: 'Request · 申请' };
 
@@ -54,7 +48,7 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
       {t({ en: 'Open the run', zh: '查看任务' })}
     </Link>
   );
-  const withdraw = mayAct && isOwn && <WithdrawRequest which={which} withdraw={withdrawRequestAction} />;
+  const withdraw = mayAct && isOwn && <WithdrawRequest which={{ clusterId, requestId: id }} />;
   const waiting = {
     en: 'Another operator of this cluster must approve your request.',
     zh: '您的申请须由该集群的另一位操作员批准。',
@@ -85,7 +79,7 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
           <ReviewBody
             review={review}
             hazardsTitle={{ en: 'Hazards that the requester accepted', zh: '申请人已接受的风险' }}
-            tools={mayAct && !review.isSetting && <DryRun request={which} preview={dryRunRequestAction} />}
+            tools={mayAct && !review.isSetting && <RequestDryRun which={{ clusterId, requestId: id }} />}
           >
             {review.meaning?.length ? (
               <div>
@@ -109,11 +103,11 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
         <RequestFacts request={request} />
         {control && (!isOwn || overriderId) ? (
           <RequestDecision
-            request={{ ...which, state, startAt }}
+            which={{ clusterId, requestId: id }}
+            startAt={startAt}
+            mayApprove={state === 'pending'}
             control={control}
             isSetting={review.isSetting ?? false}
-            approve={approveRequestAction}
-            reject={rejectRequestAction}
           />
         ) : null}
       </div>

@@ -13,7 +13,6 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';
-import { saveChangeRulesAction, unlockDirectChangesAction } from './actions';
 
 export const metadata: Metadata = { title: 'Change control · 变更管控' };
 
@@ -29,7 +28,7 @@ export default async function ChangeControlPage({ params }: ClusterPageProps) {
   const title = t({ en: 'Change control', zh: '变更管控' });
   const edit = mayEdit && (
     <DialogButton small wide kind="primary" label={t({ en: 'Edit…', zh: '编辑…' })} title={title}>
-      <RulesForm clusterId={id} initial={rules} save={saveChangeRulesAction} />
+      <RulesForm clusterId={id} initial={rules} />
     </DialogButton>
   );
   return (
@@ -38,11 +37,7 @@ export default async function ChangeControlPage({ params }: ClusterPageProps) {
         <RulesSummary rules={rules} mayEdit={mayEdit} />
       </Panel>
       {locksDirectChanges(rules) ? (
-        <UnlockPanel
-          clusterId={id}
-          unlockedUntil={rules.unlockedUntil}
-          unlock={mayEdit ? unlockDirectChangesAction : undefined}
-        />
+        <UnlockPanel clusterId={id} unlockedUntil={rules.unlockedUntil} mayUnlock={mayEdit} />
       ) : null}
       <Panel title={t({ en: 'Requests, newest first', zh: '申请（按时间倒序）' })}>
         {requests.length === 0 ? (

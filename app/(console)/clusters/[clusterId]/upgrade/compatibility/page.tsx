@@ -12,7 +12,6 @@ import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
-import { revokeWaiverAction } from '../../../waiver-actions';
 import { clusterOr404 } from '../../cluster';
 import { checkCompatibilityAction } from './actions';
 
@@ -43,7 +42,6 @@ export default async function CompatibilityPage({ params }: ClusterPageProps) {
         clusterId={id}
         waivers={await listWaivers(id)}
         mayRevoke={hasRole(user.role, 'administrator')}
-        revoke={revokeWaiverAction}
       />
       <QueryPanel report={queries} t={t} />
       <ReaderPanel clusterId={id} tests={stored?.readers ?? []} mayTest={hasRole(user.role, 'operator')} />

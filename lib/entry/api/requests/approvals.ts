@@ -5,9 +5,9 @@ import { getRequest, listRequests } from '@/lib/change-control/queries';
 import { RequestState, RequestSummary, StartOptions } from '@/lib/change-control/schemas';
 import { wantedClusters } from '@/lib/core/access';
 import { Paging, pageOf, textCursor, toPage } from '../paging';
-import { type ApiRoute, type Call, route } from '../route';
+import { request } from '../request';
+import { DryRun } from '../routes/operations';
 import { FileDiff, Finding, named, PlanSummary, Stage, Started, Text } from '../schemas';
-import { DryRun } from './operations';
 
 const Summary = named('RequestSummary', RequestSummary.clone());
 
@@ -37,16 +37,14 @@ const Applied = z
   .object({ state: z.literal('applied'), requestId: z.string() })
   .describe('The request changed a setting, which is now in effect. It has no run.');
 
-type RequestCall = Call<{ clusterId: string; requestId: string }>;
-const refOf = ({ params }: RequestCall) => ({ clusterId: params.clusterId, id: params.requestId });
-const requestOf = (call: RequestCall) => getRequest(refOf(call), call.actor.role);
+const refOf = ({ clusterId, requestId: id }: { clusterId: string; requestId: string }) => ({ clusterId, id });
 
+const path = '/clusters/{clusterId}/requests/{requestId}';
 const tag = 'Change requests';
-const act = { method: 'POST', tag, role: 'operator', exempt: 'request' } as const;
+const decide = { method: 'POST', tag, role: 'operator', exempt: 'request', refreshes: true } as const;
 
-export const requestRoutes: ApiRoute[] = [
-  route({
-    id: 'listRequests',
+export const approvals = {
+  listRequests: request({
     method: 'GET',
     path: '/requests',
     tag,
@@ -54,11 +52,11 @@ export const requestRoutes: ApiRoute[] = [
       'List operation requests, newest first. A request is an operation that needs approval or is scheduled for later',
     role: 'viewer',
     on: 'any',
-    query: Paging.extend({ clusterId: z.string().max(100).optional(), state: RequestState.optional() }),
-    response: pageOf(Summary),
-    async handle({ query, actor }) {
+    input: Paging.extend({ clusterId: z.string().max(100).optional(), state: RequestState.optional() }),
+    output: pageOf(Summary),
+    async run(query, { access }) {
       const rows = await listRequests({
-        clusterIds: wantedClusters(actor.access, query.clusterId)?.in,
+        clusterIds: wantedClusters(access, query.clusterId)?.in,
         state: query.state,
         take: query.limit + 1,
         after: textCursor(query),
@@ -66,63 +64,59 @@ export const requestRoutes: ApiRoute[] = [
       return toPage(rows, query, ({ id }) => id);
     },
   }),
-  route({
-    id: 'getRequest',
+  getRequest: request({
     method: 'GET',
-    path: '/clusters/{clusterId}/requests/{requestId}',
+    path,
     tag,
     summary: 'Get a request with its plan',
     description:
       'A request is open while it is `pending` or `scheduled`. Once it is `started`, use its `runId` to track the operation. A request that changes a setting becomes `applied` instead. In any other state, the requested operation will never run.',
     role: 'viewer',
-    response: Request,
-    handle: requestOf,
+    output: Request,
+    run: (input, { role }) => getRequest(refOf(input), role),
   }),
-  route({
-    ...act,
-    id: 'approveRequest',
-    actions: ['approveRequestAction'],
-    path: '/clusters/{clusterId}/requests/{requestId}/approve',
+  approveRequest: request({
+    ...decide,
+    path: `${path}/approve`,
     summary: 'Approve the request of another user',
     description:
       'An API token acts as the user who owns it, so it cannot approve that user’s own requests. If you add `overrideReason` during a freeze, the request stays `pending` until the requester or another operator approves your override.',
-    body: StartOptions,
-    response: z.union([Started, Applied]),
-    handle: (call) => approveRequest({ ...refOf(call), ...call.body }, call.actor),
+    audit: 'change.approve',
+    input: StartOptions,
+    output: z.union([Started, Applied]),
+    run: (input, actor) => approveRequest({ ...input, ...refOf(input), note: actor.note }, actor),
   }),
-  route({
-    ...act,
-    id: 'rejectRequest',
-    actions: ['rejectRequestAction'],
-    path: '/clusters/{clusterId}/requests/{requestId}/reject',
+  rejectRequest: request({
+    ...decide,
+    path: `${path}/reject`,
     summary: 'Reject a request',
-    body: StartOptions.pick({ note: true }),
-    response: Request,
-    async handle(call) {
-      await rejectRequest({ ...refOf(call), ...call.body }, call.actor);
-      return requestOf(call);
+    audit: 'change.rejected',
+    output: Request,
+    async run(input, actor) {
+      await rejectRequest({ ...refOf(input), note: actor.note }, actor);
+      return getRequest(refOf(input), actor.role);
     },
   }),
-  route({
-    ...act,
-    id: 'withdrawRequest',
-    actions: ['withdrawRequestAction'],
-    path: '/clusters/{clusterId}/requests/{requestId}/withdraw',
+  withdrawRequest: request({
+    ...decide,
+    path: `${path}/withdraw`,
     summary: 'Withdraw your own request',
-    response: Request,
-    async handle(call) {
-      await withdrawRequest(refOf(call), call.actor);
-      return requestOf(call);
+    audit: 'change.withdrawn',
+    output: Request,
+    async run(input, actor) {
+      await withdrawRequest(refOf(input), actor);
+      return getRequest(refOf(input), actor.role);
     },
   }),
-  route({
-    ...act,
-    id: 'dryRunRequest',
-    path: '/clusters/{clusterId}/requests/{requestId}/dry-run',
+  dryRunRequest: request({
+    method: 'POST',
+    path: `${path}/dry-run`,
+    tag,
     summary: 'Get the commands and file changes of an open request',
+    role: 'operator',
     exempt: 'reads',
-    actions: ['dryRunRequestAction'],
-    response: DryRun,
-    handle: async (call) => (await dryRunRequest(refOf(call), call.actor)).dryRun,
+    output: DryRun,
+    run: (input, actor) => dryRunRequest(refOf(input), actor),
+    forApi: ({ dryRun }) => dryRun,
   }),
-];
+};
