@@ -8,18 +8,16 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { RunView } from '@/lib/runs/view';
 import { pauseWords } from './pause-words';
-import type { RunHandlers } from './types';
 
 interface Props {
   run: RunView;
   mayOperate: boolean;
-  handlers: RunHandlers;
 }
 
 /** Shows that a pause or cancel was requested. */
-export function PauseRequestNotice({ run, mayOperate, handlers }: Props) {
+export function PauseRequestNotice({ run, mayOperate }: Props) {
   const t = useT();
-  const pausing = useAction(handlers.requestPause);
+  const pausing = useAction('pauseRun');
   const words = pauseWords(run.kind);
   const by = run.wish?.by ?? '';
   const requested = ({ en, zh }: Text) => t({ en: `Requested by ${by}. ${en}`, zh: `由 ${by} 发起。${zh}` });

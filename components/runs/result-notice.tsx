@@ -1,12 +1,12 @@
 'use client';
 
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
+import { read } from '@/components/form/requests';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useShortList } from '@/components/ui/short-list';
 import { grouped } from '@/lib/core/format/exact';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunResult } from '@/lib/runs/result';
 import { tablePath } from '@/lib/workspace/data/address';
@@ -38,9 +38,7 @@ function useResult({ runId, initial }: Props): RunResult | undefined {
     let isCurrent = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ask = async (): Promise<void> => {
-      const answer = await fetchJson<{ result?: RunResult }>(`/api/runs/${runId}/result`).catch(
-        () => undefined,
-      );
+      const answer = await read('getRunResult', { runId }).catch(() => undefined);
       if (!isCurrent) return;
       if (answer) setResult(answer.result);
       else timer = setTimeout(ask, AGAIN_MS);

@@ -9,20 +9,20 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunView } from '@/lib/runs/view';
 import { pauseWords } from './pause-words';
-import type { RunHandlers } from './types';
 
 interface Props {
   run: RunView;
   mayOperate: boolean;
-  handlers: RunHandlers;
+  /** Called when the server has answered a resume. */
+  onResume: () => void;
 }
 
 /** The buttons of a run: pause, resume, cancel, abandon. */
-export function RunActions({ run, mayOperate, handlers }: Props) {
+export function RunActions({ run, mayOperate, onResume }: Props) {
   const t = useT();
   const [asking, setAsking] = useState<'cancel' | 'abandon'>();
-  const resuming = useStart(handlers.resume);
-  const pausing = useAction(handlers.requestPause);
+  const resuming = useStart('resumeFromPage', { answered: onResume });
+  const pausing = useAction('pauseRun');
   if (!mayOperate) return null;
   const error = resuming.error ?? pausing.error;
   const mayNeedRollback = run.kind === 'upgrade' && run.status === 'failed';
@@ -51,16 +51,16 @@ export function RunActions({ run, mayOperate, handlers }: Props) {
         <Button onClick={() => setAsking('abandon')}>{t({ en: 'Abandon…', zh: '放弃…' })}</Button>
       ) : null}
       {resuming.dialog}
-      {asking ? <Asking run={run} handlers={handlers} onClose={() => setAsking(undefined)} /> : null}
+      {asking ? <Asking run={run} onClose={() => setAsking(undefined)} /> : null}
     </>
   );
 }
 
-type DialogProps = Omit<Props, 'mayOperate'> & { onClose: () => void };
+type DialogProps = Pick<Props, 'run'> & { onClose: () => void };
 
-function AbandonDialog({ run, handlers, onClose }: DialogProps): ReactNode {
+function AbandonDialog({ run, onClose }: DialogProps): ReactNode {
   const t = useT();
-  const abandoning = useAction(handlers.abandon, { done: onClose });
+  const abandoning = useAction('abandonRun', { done: onClose });
   return (
     <ConfirmDialog
       kind="primary"
@@ -82,10 +82,10 @@ function AbandonDialog({ run, handlers, onClose }: DialogProps): ReactNode {
   );
 }
 
-function CancelDialog({ run, handlers, onClose }: DialogProps) {
+function CancelDialog({ run, onClose }: DialogProps) {
   const t = useT();
-  const cancelling = useAction(handlers.cancel, { done: onClose });
-  const pausing = useAction(handlers.requestPause, { done: onClose });
+  const cancelling = useAction('cancelRun', { done: onClose });
+  const pausing = useAction('pauseRun', { done: onClose });
   const error = cancelling.error ?? pausing.error;
   return (
     <ConfirmDialog

@@ -18,7 +18,6 @@ import { RunActions } from './run-actions';
 import { RunHeader } from './run-header';
 import { RunProgress } from './run-progress';
 import { StoppedNotice } from './stopped-notice';
-import type { RunHandlers } from './types';
 import { UndoNotice } from './undo-notice';
 import { useNow } from './use-now';
 import { useRefreshOnEnd } from './use-refresh-on-end';
@@ -35,7 +34,6 @@ interface Props {
   versions: Record<string, HostVersion>;
   mayOperate: boolean;
   maySkip: boolean;
-  handlers: RunHandlers;
   layout: RunLayout | undefined;
   /** The run is the whole page, because its cluster has no header. */
   isPage?: boolean | undefined;
@@ -51,7 +49,7 @@ interface Props {
 }
 
 export function RunPage(props: Props): ReactNode {
-  const { initial, versions, layout, mayOperate, maySkip, handlers, next, otherwise, undo } = props;
+  const { initial, versions, layout, mayOperate, maySkip, next, otherwise, undo } = props;
   const { isPage = false, ownControls, result } = props;
   const t = useT();
   const { run: stored, lines, link, clockSkewMs } = useRunStream(initial);
@@ -59,8 +57,6 @@ export function RunPage(props: Props): ReactNode {
   const ways = useWaysOn(stored, mayOperate, resumes);
   const run = { ...stored, canResume: stored.canResume && ways?.canResume !== false };
   // The review of a resume may find that the plan no longer holds.
-  const resume: RunHandlers['resume'] = (input) =>
-    handlers.resume(input).finally(() => setResumes((count) => count + 1));
   const active = activeStatuses.includes(run.status);
   const now = useNow(active, Date.parse(initial.serverTime)) - clockSkewMs;
   const isOfTask = next !== undefined;
@@ -85,7 +81,7 @@ export function RunPage(props: Props): ReactNode {
           <RunActions
             run={{ ...run, canResume: run.canResume && !ownControls }}
             mayOperate={mayOperate}
-            handlers={{ ...handlers, resume }}
+            onResume={() => setResumes((count) => count + 1)}
           />
         }
       />
@@ -97,10 +93,10 @@ export function RunPage(props: Props): ReactNode {
           })}
         </Notice>
       ) : null}
-      <PauseRequestNotice run={run} mayOperate={mayOperate} handlers={handlers} />
+      <PauseRequestNotice run={run} mayOperate={mayOperate} />
       <ErrorNotice error={warning} kind="warning" />
       {errorShown ? <ErrorNotice error={run.error} /> : null}
-      <WaitNotices run={run} now={now} maySkip={maySkip} handlers={handlers} />
+      <WaitNotices run={run} now={now} maySkip={maySkip} />
       {run.status === 'succeeded'
         ? (next ?? (
             <ResultNotice

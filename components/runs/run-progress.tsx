@@ -2,6 +2,7 @@
 
 import { Download } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
+import { addressOf } from '@/components/form/requests';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Fold } from '@/components/ui/fold';
@@ -79,7 +80,7 @@ export function RunProgress({ run, lines, versions, now, mayOperate, children }:
           {mayOperate ? (
             <a
               className={`${buttonClass('quiet', true)} max-md:hidden`}
-              href={`/api/runs/${run.id}/script`}
+              href={addressOf('downloadRunScript', { runId: run.id })}
               download
             >
               {t({ en: 'Download as shell script', zh: '导出为脚本' })}
@@ -87,7 +88,7 @@ export function RunProgress({ run, lines, versions, now, mayOperate, children }:
           ) : null}
           <a
             className={buttonClass('quiet', true)}
-            href={`/api/runs/${run.id}/log${stepKey ? `?step=${encodeURIComponent(stepKey)}` : ''}`}
+            href={addressOf('downloadRunLog', { runId: run.id, stepKey })}
             download
           >
             <Download aria-hidden className="size-3.5" />

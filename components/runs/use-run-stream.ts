@@ -1,6 +1,7 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
+import { addressOf } from '@/components/form/requests';
 import { useOwnStream } from '@/components/monitoring/status/use-live';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import type { LogLine, RunView } from '@/lib/runs/view';
@@ -26,7 +27,10 @@ export function useRunStream(initial: RunView) {
     let last: number | undefined;
     const stream = keepStream({
       address: () =>
-        `/api/runs/${initial.id}/events?${last === undefined ? `tail=${kept}` : `after=${last}`}`,
+        addressOf('followRun', {
+          runId: initial.id,
+          ...(last === undefined ? { tail: kept } : { after: last }),
+        }),
       on: {
         run: (view: RunView) => {
           skew.current = Date.now() - Date.parse(view.serverTime);

@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { fetchJson } from '@/lib/core/http/fetch-json';
+import { read } from '@/components/form/requests';
 import type { RunView } from '@/lib/runs/view';
 import type { WaysOn } from '@/lib/state/ways-on';
 import { activeStatuses } from './words';
@@ -23,7 +23,7 @@ export function useWaysOn(
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ask = async (): Promise<void> => {
       // Without an answer the page offers Resume, and its review decides.
-      const answer = await fetchJson<WaysOn>(`/api/runs/${id}/ways`).catch(() => undefined);
+      const answer = await read('getWaysOn', { runId: id }).catch(() => undefined);
       if (!isCurrent) return;
       setWays(answer);
       if (answer?.obstacle) timer = setTimeout(ask, AGAIN_MS);

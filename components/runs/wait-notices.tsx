@@ -11,13 +11,11 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunView, WaitView } from '@/lib/runs/view';
 import { NOTABLE_WAIT_MS, skipCovers, waitSentence } from '@/lib/runs/wait-words';
-import type { RunHandlers } from './types';
 
 interface Props {
   run: RunView;
   now: number;
   maySkip: boolean;
-  handlers: RunHandlers;
 }
 
 function LastSeen({ wait: { seen } }: { wait: WaitView }) {
@@ -72,11 +70,11 @@ function WaitNotice({ wait, onSkip, waive }: NoticeProps) {
   );
 }
 
-type DialogProps = Pick<Props, 'run' | 'handlers'> & { wait: WaitView; onClose(): void; onDone(): void };
+type DialogProps = Pick<Props, 'run'> & { wait: WaitView; onClose(): void; onDone(): void };
 
-function SkipDialog({ run, wait, handlers, onClose, onDone }: DialogProps) {
+function SkipDialog({ run, wait, onClose, onDone }: DialogProps) {
   const t = useT();
-  const skipping = useAction(handlers.skipWait, { done: onDone });
+  const skipping = useAction('skipWait', { done: onDone });
   const current = run.waits?.find(({ id, state }) => id === wait.id && state !== 'skipped');
   // The wait ended by itself while the dialog was open.
   if (!current && !skipping.busy) return null;
@@ -111,9 +109,9 @@ function SkipDialog({ run, wait, handlers, onClose, onDone }: DialogProps) {
 }
 
 /** Shows what a run waits for, and the waits that failed or were skipped. */
-export function WaitNotices({ run, now, maySkip, handlers }: Props) {
+export function WaitNotices({ run, now, maySkip }: Props) {
   const [chosen, setChosen] = useState<WaitView>();
-  const resuming = useStart(handlers.resume);
+  const resuming = useStart('resumeFromPage');
   const shown = (run.waits ?? []).filter(
     ({ state, since }) => state !== 'waiting' || now - Date.parse(since) >= NOTABLE_WAIT_MS,
   );
@@ -151,14 +149,7 @@ export function WaitNotices({ run, now, maySkip, handlers }: Props) {
       <ErrorNotice error={run.canResume ? resuming.error : undefined} />
       {resuming.dialog}
       {chosen ? (
-        <SkipDialog
-          key={chosen.id}
-          run={run}
-          wait={chosen}
-          handlers={handlers}
-          onClose={close}
-          onDone={() => proceed(chosen)}
-        />
+        <SkipDialog key={chosen.id} run={run} wait={chosen} onClose={close} onDone={() => proceed(chosen)} />
       ) : null}
     </>
   );

@@ -8,7 +8,6 @@ import { mayAbandon } from './abandon';
 import { changesOf, GOING_BACK } from './changes';
 import { runNotFound } from './conflict';
 import { livePlans, liveStep } from './live';
-import { type LogQuery, readLog } from './log-reader';
 import { observation } from './observations';
 import { canPause } from './pause-points';
 import type { Plan, PlanStep } from './plan';
@@ -18,16 +17,7 @@ import { stoppedTime } from './stopped-time';
 import { storedHeading, storedPlan } from './stored-plan';
 import { supersededBy } from './superseded';
 import { isDone, resumableStatuses } from './transitions';
-import type {
-  LogLine,
-  PauseRequest,
-  RunError,
-  RunStatus,
-  RunSummary,
-  RunView,
-  StepStatus,
-  StepView,
-} from './view';
+import type { PauseRequest, RunError, RunStatus, RunSummary, RunView, StepStatus, StepView } from './view';
 import { waitsOf } from './wait-store';
 
 const cluster = { select: { name: true } } as const;
@@ -107,16 +97,6 @@ export async function listRuns({ ids, clusterId, limit = 50 }: RunFilter = {}): 
     take: limit,
   });
   return Promise.all(runs.map(async (run) => summary(run, storedHeading(run), await presenterOf(run))));
-}
-
-/** Returns a page of log lines in order; `next` is the `after` of the next page. */
-export async function logPage(
-  runId: string,
-  query: LogQuery = {},
-): Promise<{ lines: LogLine[]; next?: number }> {
-  const lines = await readLog(runId, query);
-  const last = lines.at(-1);
-  return last ? { lines, next: last.seq } : { lines };
 }
 
 /** Returns the stored plan of a run, which the caller must not change. Throws NOT-FOUND. */

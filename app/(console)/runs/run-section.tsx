@@ -14,13 +14,6 @@ import type { RunView } from '@/lib/runs/view';
 import { undoOf } from '@/lib/safety/rewind/undo';
 import { clusterOr404 } from '../clusters/[clusterId]/cluster';
 import { or404 } from '../or-404';
-import {
-  abandonRunAction,
-  cancelRunAction,
-  requestPauseAction,
-  resumeRunAction,
-  skipWaitAction,
-} from './actions';
 
 /** Returns a run of the cluster on which the page has checked the user's role. */
 export const runOr404 = cache(async (runId: string, clusterId: string | null): Promise<RunView> => {
@@ -62,13 +55,6 @@ export async function RunSection({ runId, clusterId, role, ...rest }: Props): Pr
       layout={cluster.destroyed || run.kind === 'destroy' ? undefined : runLayout(plan, cluster.spec)}
       mayOperate={hasRole(role, 'operator')}
       maySkip={hasRole(role, 'administrator')}
-      handlers={{
-        cancel: cancelRunAction,
-        abandon: abandonRunAction,
-        resume: resumeRunAction,
-        requestPause: requestPauseAction,
-        skipWait: skipWaitAction,
-      }}
       undo={run.status === 'succeeded' ? undefined : undoOf(plan)}
       {...rest}
     />

@@ -2,7 +2,8 @@
 
 import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { addressOf } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -21,25 +22,15 @@ interface Props {
   hasReport: boolean;
   warnings: Finding[];
   mayCheck: boolean;
-  check: Action<{ clusterId: string }, void>;
   /** The details, as lines that open. */
   children: ReactNode;
 }
 
 /** The result of the last check, with the buttons to repeat and download it. */
-export function CheckSummary({
-  clusterId,
-  last,
-  verdict,
-  hasReport,
-  warnings,
-  mayCheck,
-  check,
-  children,
-}: Props) {
+export function CheckSummary({ clusterId, last, verdict, hasReport, warnings, mayCheck, children }: Props) {
   const t = useT();
   const router = useRouter();
-  const { run, busy, error } = useAction(check, {
+  const { run, busy, error } = useAction('createCompatibilityReport', {
     done: () => router.refresh(),
     success: { en: 'Check finished.', zh: '检查完成。' },
   });
@@ -48,7 +39,7 @@ export function CheckSummary({
       {hasReport ? (
         <a
           className={buttonClass('plain', true)}
-          href={`/api/clusters/${clusterId}/compatibility`}
+          href={addressOf('downloadCompatibility', { clusterId })}
           download
           title={t({
             en: 'The report contains no passwords, addresses or table data.',

@@ -9,7 +9,6 @@ import {
   type OnNode,
 } from '@/components/operations/configure/disk-forms';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { useOperations } from '@/components/operations/review/operations-provider';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -34,7 +33,7 @@ export default function DisksDialog({ clusterId, alias, onClose }: OnNode) {
   const t = useT();
   const [task, setTask] = useState<Task>();
   const [review, setReview] = useState<ControlledReview>();
-  const listing = useAction(useOperations().review, { done: setReview });
+  const listing = useAction('reviewOperation', { done: setReview });
   const asked = useRef(false);
   useEffect(() => {
     // The review of a move lists the directories even without a destination.

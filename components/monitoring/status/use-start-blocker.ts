@@ -1,8 +1,8 @@
 'use client';
 
 import { useEffect, useState } from 'react';
+import { read } from '@/components/form/requests';
 import type { Finding } from '@/lib/core/finding';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 
 /** Returns why Start would be rejected: null if it would not, undefined while that is unknown. Refetches each time `wanted` becomes true. */
 export function useStartBlocker(clusterId: string, wanted: boolean): Finding | null | undefined {
@@ -10,8 +10,8 @@ export function useStartBlocker(clusterId: string, wanted: boolean): Finding | n
   useEffect(() => {
     if (!wanted) return;
     let isCurrent = true;
-    fetchJson<{ blocker: Finding | null }>(`/api/clusters/${clusterId}/start-blocker`)
-      .then((body) => isCurrent && setBlocker(body.blocker))
+    read('getStartBlocker', { clusterId })
+      .then((found) => isCurrent && setBlocker(found))
       // It stays unknown. The server checks again when Start is pressed.
       .catch(() => {});
     return () => {

@@ -1,6 +1,6 @@
 'use client';
 
-import { type StartAction, useStart } from '@/components/operations/review/use-start';
+import { useStart } from '@/components/operations/review/use-start';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -13,13 +13,12 @@ interface Props {
   /** Controllers on which `seconds` takes effect only after a restart. */
   toRestart?: string[] | undefined;
   mayOperate: boolean;
-  letComeBack: StartAction<{ clusterId: string; on: boolean }>;
 }
 
 /** Shows whether data and compute nodes restart automatically after a host reboot, and lets the user change that. */
-export function ComeBack({ clusterId, seconds, toRestart = [], mayOperate, letComeBack }: Props) {
+export function ComeBack({ clusterId, seconds, toRestart = [], mayOperate }: Props) {
   const t = useT();
-  const change = useStart(letComeBack);
+  const change = useStart('setAutoRestartFromPage');
   if (seconds === undefined) return null;
   const on = seconds > 0;
   return (

@@ -16,7 +16,7 @@ import { type ComponentProps, useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/use-live';
 import { useStartBlocker } from '@/components/monitoring/status/use-start-blocker';
-import { useBegin } from '@/components/operations/review/operations-provider';
+import { useBegin } from '@/components/operations/review/use-begin';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
@@ -77,6 +77,7 @@ export function ClusterActions({
   return (
     <>
       <ErrorNotice error={starting.error} />
+      {starting.dialog}
       {!hasNodeToStart || isBusy ? null : (
         <Button
           busy={starting.busy}

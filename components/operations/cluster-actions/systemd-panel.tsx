@@ -3,7 +3,7 @@
 import { RefreshCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { type ComponentProps, useState } from 'react';
-import { shownError, unanswered, useRead } from '@/components/form/requests';
+import { shownError, unanswered, useRequest } from '@/components/form/requests';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -15,7 +15,6 @@ import type { ServiceState } from '@/lib/cluster/installations/process/systemd-h
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { UnitOperation } from '@/lib/operations/services/operation';
-import type { ServicesHost } from '@/lib/operations/services/view';
 import { ComeBack } from './auto-restart';
 import { needsUpdate, OutdatedServices } from './outdated-services';
 import { ServiceRows } from './service-rows';
@@ -24,12 +23,6 @@ import { type UnitChoice, unitWords } from './words';
 const ServicesDialog = dynamic(() => import('./services-dialog').then((module) => module.ServicesDialog), {
   ssr: false,
 });
-
-interface Services {
-  hosts: ServicesHost[];
-  comeBack?: number;
-  toRestart?: string[];
-}
 
 const rarer: UnitOperation[] = ['enable', 'disable', 'remove'];
 
@@ -52,11 +45,7 @@ export function SystemdPanel(props: Omit<ComponentProps<typeof ComeBack>, 'secon
   const t = useT();
   const { controllers } = useCapabilities();
   const [chosen, setChosen] = useState<UnitChoice>();
-  const { data, error, isFetching, refetch } = useRead<Services>(
-    ['services', clusterId],
-    `/api/clusters/${clusterId}/services`,
-    { retry: 0 },
-  );
+  const { data, error, isFetching, refetch } = useRequest('getServices', { clusterId }, { retry: 0 });
   const outdated = data?.hosts.filter(needsUpdate) ?? [];
   const services = data?.hosts.flatMap((host) => host.services) ?? [];
   const isComplete = services.every(({ file }) => file !== 'not-installed');

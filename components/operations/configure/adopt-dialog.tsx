@@ -26,14 +26,14 @@ interface Props {
 export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
   const t = useT();
   const client = useQueryClient();
-  const { clusterId, actions, refetch } = useConfig();
+  const { clusterId, refetch } = useConfig();
   const [note, setNote] = useState('');
-  const adopting = useAction(actions.adopt, {
+  const adopting = useAction('adoptDrift', {
     success: { en: 'Adopted as a new revision.', zh: '已采纳为新修订。' },
     done: () => {
       onClose();
-      for (const name of ['config-drift', 'config-revisions'])
-        void client.invalidateQueries({ queryKey: [name, clusterId] });
+      for (const name of ['getDrift', 'getConfigHistory'])
+        void client.invalidateQueries({ queryKey: [name, { clusterId }] });
       refetch();
     },
   });

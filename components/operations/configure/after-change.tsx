@@ -14,10 +14,13 @@ export function ReloadConfig({ status }: { status: string }): null {
   const { clusterId } = useConfig();
   // biome-ignore lint/correctness/useExhaustiveDependencies: each status outdates the data
   useEffect(() => {
-    for (const name of ['config-revisions', 'config-drift'])
-      void client.invalidateQueries({ queryKey: [name, clusterId] });
+    for (const name of ['getConfigHistory', 'getDrift'])
+      void client.invalidateQueries({ queryKey: [name, { clusterId }] });
   }, [client, clusterId, status]);
-  useEffect(() => () => void client.resetQueries({ queryKey: ['config', clusterId] }), [client, clusterId]);
+  useEffect(
+    () => () => void client.resetQueries({ queryKey: ['getConfig', { clusterId }] }),
+    [client, clusterId],
+  );
   return null;
 }
 

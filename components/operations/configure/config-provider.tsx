@@ -1,7 +1,7 @@
 'use client';
 
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/requests';
 import { useTabState } from '@/components/form/use-tab-state';
 import type { ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';
@@ -18,7 +18,6 @@ import {
 } from '@/lib/core/config/edit-session';
 import { useLocale } from '@/lib/core/i18n/client';
 import { pick } from '@/lib/core/text';
-import type { ConfigActions } from './config-actions';
 
 export interface ConfigSession {
   clusterId: string;
@@ -30,7 +29,6 @@ export interface ConfigSession {
   failed?: ShownError;
   /** Whether the user's role may change anything. */
   mayEdit: boolean;
-  actions: ConfigActions;
   session: Session;
   drafts: Record<string, Draft>;
   /** Returns a config file's edited text, or its current text if it has no edits. */
@@ -76,11 +74,10 @@ interface Props {
   clusterId: string;
   userId: string;
   mayEdit: boolean;
-  actions: ConfigActions;
   children: ReactNode;
 }
 
-export function ConfigProvider({ clusterId, userId, mayEdit, actions, children }: Props) {
+export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) {
   const storageKey = `deck-config:${userId}:${clusterId}`;
   const { value: session, update } = useTabState(storageKey, emptySession);
   const [reviewing, setReviewing] = useState(false);
@@ -89,9 +86,9 @@ export function ConfigProvider({ clusterId, userId, mayEdit, actions, children }
   const openReview = useCallback(() => setReviewing(true), []);
   const closeReview = useCallback(() => setReviewing(false), []);
   const editing = Object.keys(session.drafts).length > 0;
-  const { data, error, isFetching, refetch } = useRead<ConfigView>(
-    ['config', clusterId],
-    `/api/clusters/${clusterId}/config`,
+  const { data, error, isFetching, refetch } = useRequest(
+    'getConfig',
+    { clusterId, fresh: 'false' },
     {
       staleTime: 0,
       refetchOnWindowFocus: true,
@@ -136,7 +133,6 @@ export function ConfigProvider({ clusterId, userId, mayEdit, actions, children }
       loading: isFetching,
       ...(error ? { failed: shownError(error) } : {}),
       mayEdit,
-      actions,
       session: mayEdit ? session : emptySession,
       drafts: mayEdit ? session.drafts : {},
       text: (key) => (mayEdit ? session.drafts[key]?.text : undefined) ?? documentOf(key)?.text,
@@ -157,7 +153,6 @@ export function ConfigProvider({ clusterId, userId, mayEdit, actions, children }
     error,
     isFetching,
     mayEdit,
-    actions,
     session,
     update,
     reviewing,

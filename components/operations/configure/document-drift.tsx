@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { useBegin } from '@/components/operations/review/operations-provider';
+import { useBegin } from '@/components/operations/review/use-begin';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -32,10 +32,10 @@ interface Props {
 /** One config file whose copies differ, with the actions that resolve the drift. */
 export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
   const t = useT();
-  const { clusterId, mayEdit, actions, putUp } = useConfig();
+  const { clusterId, mayEdit, putUp } = useConfig();
   const [adopting, setAdopting] = useState<AdoptReview>();
-  const ignoring = useAction(actions.ignore, { done: onReport });
-  const checking = useAction(actions.reviewAdoption, { done: (review) => adopt(review) });
+  const ignoring = useAction('ignoreDrift', { done: onReport });
+  const checking = useAction('reviewDriftAdoption', { done: (review) => adopt(review) });
   const adopt = async (review: AdoptReview) => (review.input ? putUp(review.input) : setAdopting(review));
   const failed = checking.error ?? ignoring.error;
   const isOnDisk = items.some(({ files }) => files.some(({ notInEffect }) => notInEffect));
@@ -49,7 +49,7 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
           <>
             {isOnDisk ? (
               <ReviewButton
-                action={actions.reviewAdoption}
+                name="reviewDriftAdoption"
                 input={{ clusterId, keys: [key] }}
                 done={adopt}
                 title={t({ en: `Adopt ${key}`, zh: `采纳 ${key}` })}
@@ -95,12 +95,12 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
 
 function RestoreButton({ documentKey: key }: { documentKey: string }) {
   const t = useT();
-  const { clusterId, actions, putUp } = useConfig();
+  const { clusterId, putUp } = useConfig();
   const restoring = useBegin();
   return (
     <>
       <ReviewButton
-        action={actions.restore}
+        name="reviewDriftRestore"
         input={{ clusterId, keys: [key] }}
         // When only the hosts' copies are outdated, there is no edit to review.
         done={async (back) => (back.copies ? restoring.begin('configure', back) : putUp(back))}
@@ -113,6 +113,7 @@ function RestoreButton({ documentKey: key }: { documentKey: string }) {
         {t({ en: 'Restore', zh: '还原' })}
       </ReviewButton>
       <ErrorNotice error={restoring.error} />
+      {restoring.dialog}
     </>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { RefreshCw } from 'lucide-react';
-import { shownError } from '@/components/form/requests';
+import { post, shownError } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
@@ -15,13 +15,12 @@ import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import type { DriftItem, DriftReport } from '@/lib/cluster/revisions/types';
 import { groupBy } from '@/lib/core/group-by';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 import { DocumentDrift } from './document-drift';
 import { DriftTable } from './drift-table';
-import { driftAddress, useDrift } from './history';
+import { useDrift } from './history';
 import { OverrideNotice } from './override-notice';
 
 /** Compares the stored configuration, the Raft group and the files side by side. */
@@ -32,10 +31,10 @@ export function DriftView() {
   const { clusterId, mayEdit, view } = useConfig();
   const capabilities = useCapabilities();
   const { data, error } = useDrift(clusterId);
-  const take = (report: DriftReport) => client.setQueryData(['config-drift', clusterId], report);
+  const take = (report: DriftReport) => client.setQueryData(['getDrift', { clusterId }], report);
   const takeItems = (report: DriftReport) => take({ ...data, ...report });
   const checking = useMutation({
-    mutationFn: () => fetchJson<DriftReport>(driftAddress(clusterId), { body: {} }),
+    mutationFn: () => post('checkDrift', { clusterId }),
     onSuccess: take,
   });
   const failed = checking.error ?? error;
@@ -124,8 +123,8 @@ export function DriftView() {
 }
 
 function IgnoredDrift({ items, onReport }: { items: DriftItem[]; onReport: (report: DriftReport) => void }) {
-  const { clusterId, mayEdit, actions } = useConfig();
-  const showing = useAction(actions.ignore, { done: onReport });
+  const { clusterId, mayEdit } = useConfig();
+  const showing = useAction('ignoreDrift', { done: onReport });
   const show = ({ key, name }: DriftItem) =>
     showing.run({ clusterId, items: [{ key, name }], ignored: false });
   return (

@@ -1,51 +1,42 @@
 'use client';
 
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import type { Tone } from '@/components/ui/badge';
-import type {
-  DriftReport,
-  ListedRevision,
-  RestartMarkView,
-  RevisionKind,
-  RevisionStatus,
-  RevisionView,
-} from '@/lib/cluster/revisions/types';
+import type { RevisionKind, RevisionStatus } from '@/lib/cluster/revisions/types';
 import type { Text } from '@/lib/core/text';
-
-interface History {
-  revisions: ListedRevision[];
-  marks: RestartMarkView[];
-}
+import type { ResultOf } from '@/lib/entry/api/requests';
 
 /** Returns the history's refetch interval in ms. It is short while a node awaits a restart or a revision is being applied. */
-const askAgainMs = (history: History | undefined): number =>
+const askAgainMs = (history: ResultOf<'getConfigHistory'> | undefined): number =>
   history && (history.marks.length > 0 || history.revisions.some(({ status }) => status === 'pending'))
     ? 5000
     : 60_000;
 
 /** Reads the revisions of a cluster, newest first, and the nodes that wait for a restart. */
 export function useRevisions(clusterId: string) {
-  return useRead<History>(['config-revisions', clusterId], `/api/clusters/${clusterId}/config/revisions`, {
-    refetchInterval: ({ state }) => askAgainMs(state.data),
-  });
+  return useRequest(
+    'getConfigHistory',
+    { clusterId },
+    {
+      refetchInterval: ({ state }) => askAgainMs(state.data),
+    },
+  );
 }
 
 /** Reads one revision with its texts. */
 export function useRevision(clusterId: string, number: number) {
-  return useRead<RevisionView>(
-    ['config-revision', clusterId, number],
-    `/api/clusters/${clusterId}/config/revisions/${number}`,
-  );
+  return useRequest('getRevision', { clusterId, number });
 }
-
-/** Returns the URL of a cluster's drift report. */
-export const driftAddress = (clusterId: string): string => `/api/clusters/${clusterId}/config/drift`;
 
 /** Reads the result of the last comparison of inventory, Raft group and files. */
 export function useDrift(clusterId: string) {
-  return useRead<DriftReport>(['config-drift', clusterId], driftAddress(clusterId), {
-    refetchInterval: 60_000,
-  });
+  return useRequest(
+    'getDrift',
+    { clusterId },
+    {
+      refetchInterval: 60_000,
+    },
+  );
 }
 
 const revisionKinds: Record<RevisionKind, Text> = {

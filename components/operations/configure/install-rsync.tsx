@@ -1,14 +1,13 @@
 'use client';
 
 import { useAction } from '@/components/form/use-action';
-import { useOperations } from '@/components/operations/review/operations-provider';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 
 export function InstallRsync({ hostId, onInstalled }: { hostId: string; onInstalled: () => void }) {
   const t = useT();
-  const installing = useAction(useOperations().fixHost, { done: onInstalled });
+  const installing = useAction('fixHost', { done: onInstalled });
   return (
     <div className="flex flex-col items-start gap-2">
       <Button small busy={installing.busy} onClick={() => installing.run({ hostId, fix: 'install-rsync' })}>

@@ -2,7 +2,7 @@
 
 import { Zap } from 'lucide-react';
 import { useState } from 'react';
-import { useBegin } from '@/components/operations/review/operations-provider';
+import { useBegin } from '@/components/operations/review/use-begin';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -66,6 +66,8 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
     onClose();
     openReview();
   };
+  // It takes this dialog's place, because closing a nested dialog would close both.
+  if (setting.dialog) return setting.dialog;
   return (
     <Dialog open onClose={onClose} title={t({ en: `Set ${name} without restart`, zh: `不重启设置 ${name}` })}>
       <Form onSubmit={() => usable && (isStored ? setNow() : setAndSave())}>

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { useBegin } from '@/components/operations/review/operations-provider';
+import { useBegin } from '@/components/operations/review/use-begin';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -41,6 +41,7 @@ function SetNow({ marks }: { marks: RestartMarkView[] }) {
         </Button>
       ))}
       <ErrorNotice error={setting.error} />
+      {setting.dialog}
     </>
   );
 }

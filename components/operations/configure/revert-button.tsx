@@ -10,7 +10,7 @@ import { ReviewButton } from './review-button';
 /** Opens the review of the change that reverts to a revision. */
 export function RevertButton({ number }: { number: number }) {
   const t = useT();
-  const { clusterId, actions, putUp } = useConfig();
+  const { clusterId, putUp } = useConfig();
   const toast = useToast();
   const router = useRouter();
   const show = async (back: Revert) => {
@@ -28,7 +28,7 @@ export function RevertButton({ number }: { number: number }) {
   return (
     <ReviewButton
       quiet
-      action={actions.revert}
+      name="reviewRevert"
       input={{ clusterId, number }}
       done={show}
       title={t({ en: `Revert to revision ${number}`, zh: `恢复到修订 ${number}` })}

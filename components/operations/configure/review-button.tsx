@@ -1,7 +1,7 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { Dialog } from '@/components/ui/dialog';
@@ -9,14 +9,17 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { countChanges } from '@/lib/core/config/edit-session';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
+import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
 import { useConfig } from './config-provider';
 
-interface Props<I, T> {
-  /** Fetches a change that replaces the pending edits. */
-  action: Action<I, T>;
-  input: I;
+/** The requests that fetch a change which replaces the pending edits. */
+type Name = 'reviewRevert' | 'reviewDriftAdoption' | 'reviewDriftRestore';
+
+interface Props<N extends Name> {
+  name: N;
+  input: InputOf<N>;
   /** Runs as part of the action: the button stays busy until it finishes. */
-  done: (answer: T) => Promise<void>;
+  done: (answer: ResultOf<N>) => Promise<void>;
   /** Dialog title that describes the change. */
   title: string;
   hint?: string;
@@ -25,12 +28,12 @@ interface Props<I, T> {
 }
 
 /** A button that loads a complete change for review. Asks first if that would replace pending edits. */
-export function ReviewButton<I, T>({ action, input, done, title, hint, quiet, children }: Props<I, T>) {
+export function ReviewButton<N extends Name>({ name, input, done, title, hint, quiet, children }: Props<N>) {
   const t = useT();
   const { view, session } = useConfig();
   const [asking, setAsking] = useState(false);
   const { changes } = countChanges(session);
-  const { run, busy, error, clear } = useAction(action, {
+  const { run, busy, error, clear } = useAction(name, {
     done: (answer) => {
       setAsking(false);
       return done(answer);

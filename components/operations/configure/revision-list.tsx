@@ -165,10 +165,10 @@ function Row({ revision, newest, chosen, onChoose }: RowProps) {
 function SetAside({ number }: { number: number }) {
   const t = useT();
   const client = useQueryClient();
-  const { clusterId, actions } = useConfig();
-  const setting = useAction(actions.setAside, {
+  const { clusterId } = useConfig();
+  const setting = useAction('discardRevision', {
     success: { en: 'Revision dismissed.', zh: '已搁置该修订。' },
-    done: () => void client.invalidateQueries({ queryKey: ['config-revisions', clusterId] }),
+    done: () => void client.invalidateQueries({ queryKey: ['getConfigHistory', { clusterId }] }),
   });
   return (
     <>

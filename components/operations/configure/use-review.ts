@@ -1,14 +1,12 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { shownError } from '@/components/form/requests';
+import { post, shownError } from '@/components/form/requests';
 import { groupLines, groupText, isGroupKey } from '@/lib/cluster/revisions/documents';
 import { type SettingMark, settingMarks } from '@/lib/cluster/revisions/setting-marks';
 import type { ConfigReview, ConfigView } from '@/lib/cluster/revisions/types';
 import { changeOf, type Session } from '@/lib/core/config/edit-session';
 import { forbids } from '@/lib/core/finding';
-import { fetchJson } from '@/lib/core/http/fetch-json';
-import type { Review } from '@/lib/operations/operation';
 import { useConfig } from './config-provider';
 
 /** Debounce delay while the user types. */
@@ -41,14 +39,11 @@ export function useReview() {
   // Another user's change to a config file invalidates the review.
   const present = change.documents.map(({ key }) => view?.documents.find((d) => d.key === key)?.hash);
   const { data, error, isFetching, isPlaceholderData } = useQuery({
-    queryKey: ['config-review', clusterId, change, present],
+    queryKey: ['previewConfig', change, present],
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
       signal.throwIfAborted();
-      const review = await fetchJson<Review<ConfigReview>>(`/api/clusters/${clusterId}/config/review`, {
-        body: change,
-        signal,
-      });
+      const review = await post('previewConfig', change, signal);
       return { ...review, marks: view && review.shown ? marksOf(review.shown, view, session) : [] };
     },
     enabled: mayEdit && view !== undefined && !reviewing,

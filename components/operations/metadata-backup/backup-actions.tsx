@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { useBegin } from '@/components/operations/review/operations-provider';
+import { useBegin } from '@/components/operations/review/use-begin';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -11,7 +11,7 @@ import { useT } from '@/lib/core/i18n/client';
 export function BackupActions({ clusterId, id }: { clusterId: string; id: string }) {
   const t = useT();
   const [asking, setAsking] = useState(false);
-  const { begin, busy, error } = useBegin();
+  const { begin, busy, error, dialog } = useBegin();
   return (
     <div className="flex flex-col gap-1">
       <div className="flex flex-wrap gap-1">
@@ -42,6 +42,7 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
         </Button>
       </div>
       <ErrorNotice error={error} />
+      {dialog}
       {asking ? (
         <OperationDialog
           kind="delete-backup"

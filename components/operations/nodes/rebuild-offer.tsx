@@ -2,7 +2,6 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { useOperations } from '@/components/operations/review/operations-provider';
 import { Button } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -14,11 +13,11 @@ interface Props {
   onRebuild: () => void;
 }
 
-/** A server that is back at its address needs no spare. Mount it anew for each host. */
+/** A server that is back at its address needs no spare. Mount it again for each host. */
 export function RebuildOffer({ clusterId, host, onRebuild }: Props) {
   const t = useT();
   const [isMissing, setMissing] = useState(false);
-  const checking = useAction(useOperations().review, {
+  const checking = useAction('reviewOperation', {
     done: ({ shown }) => setMissing((shown as { isMissing?: boolean } | undefined)?.isMissing === true),
   });
   const input = { clusterId, host };

@@ -1,6 +1,6 @@
 'use client';
 
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRead, useRequest } from '@/components/form/requests';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { DiffView } from '@/components/ui/diff-view';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -9,7 +9,6 @@ import { Spinner } from '@/components/ui/spinner';
 import { preloadChange } from '@/lib/cluster/plugins/preload';
 import { aliasesOf } from '@/lib/cluster/plugins/states';
 import type { ClusterPlugins } from '@/lib/cluster/plugins/view';
-import type { ConfigView } from '@/lib/cluster/revisions/types';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 
@@ -25,11 +24,7 @@ interface Props {
 /** Adds a plugin to preloadModules, as an ordinary change of the configuration. */
 export function PreloadDialog({ clusterId, name, onClose }: Props) {
   const t = useT();
-  const config = useRead<ConfigView>(
-    ['preload-config', clusterId],
-    `/api/clusters/${clusterId}/config?fresh=1`,
-    once,
-  );
+  const config = useRequest('getConfig', { clusterId }, once);
   const plugins = useRead<ClusterPlugins>(
     ['preload-plugins', clusterId],
     `/api/clusters/${clusterId}/plugins`,

@@ -4,27 +4,29 @@ import { type ReactNode, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import type { ActionResult } from '@/lib/core/http/action-result';
 import { useT } from '@/lib/core/i18n/client';
+import type { InputOf } from '@/lib/entry/api/requests';
 import type { PlanPreview } from '@/lib/runs/outline-view';
 import { Checks, StagePanel } from './stage-panel';
 
-interface Props<I> {
-  request: I;
-  preview: (request: I) => Promise<ActionResult<PlanPreview>>;
+type Name = 'dryRunOperation' | 'dryRunRequest';
+
+interface Props<N extends Name> {
+  name: N;
+  input: InputOf<N>;
   /** Shown beside the button. */
   tools?: ReactNode;
 }
 
 /** Runs a dry run on demand and shows what each step would do. */
-export function DryRun<I>({ request, preview, tools }: Props<I>) {
+export function DryRun<N extends Name>({ name, input, tools }: Props<N>) {
   const t = useT();
   const [seen, setSeen] = useState<PlanPreview>();
-  const { run, busy, error } = useAction(preview, { done: setSeen });
+  const { run, busy, error } = useAction<Name>(name, { done: setSeen });
   return (
     <>
       <div className="flex flex-wrap items-center gap-2">
-        <Button small busy={busy} onClick={() => run(request)}>
+        <Button small busy={busy} onClick={() => run(input)}>
           {t({ en: 'Dry run', zh: '试运行' })}
         </Button>
         {tools}

@@ -15,10 +15,10 @@ import { isDestructive } from '@/lib/operations/review/sections';
 import type { InputOf, Kind, ShownOf } from '@/lib/registry/kinds';
 import { type FindingControls, givenConsent, noConsent, whyNotYet } from './consent-fields';
 import { DryRun } from './dry-run';
-import { type Asked, useBegin, useOperations } from './operations-provider';
 import { ReviewBody } from './review-body';
 import { ReviewFooter } from './review-footer';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
+import { useBegin } from './use-begin';
 import { waiveOffer } from './waive-offer';
 
 interface Props<K extends Kind> {
@@ -84,16 +84,15 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const { kind, input, aside, title, verb, danger, form, fix, children, onBegun, onClose } = props;
   const { frame: Frame = Dialog, tools } = props;
   const t = useT();
-  const actions = useOperations();
   const [found, setFound] = useState<ControlledReview>();
   const [consent, setConsent] = useState(noConsent);
   const [terms, setTerms] = useState(noTerms);
   const zone = useZone();
-  const checking = useAction(actions.review, {
+  const checking = useAction('reviewOperation', {
     done: (review) => setFound(withoutEvidence(review, props.shownRules)),
   });
   const asked = useRef('');
-  const request = { kind, input } as Asked;
+  const request = { kind, input: input as { clusterId: string } };
   const requested = JSON.stringify(request);
   const refresh = () => {
     setConsent(noConsent);
@@ -147,11 +146,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
             beginning.begin(
               kind,
               { ...input, ...(typeof aside === 'function' ? aside(shown) : aside) },
-              givenConsent(seen, consent),
-              {
-                ...verdict?.options,
-                basis: seen.basis,
-              },
+              { ...verdict?.options, consent: givenConsent(seen, consent), basis: seen.basis },
             );
         }}
       >
@@ -166,9 +161,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
           controls={controls}
           danger={danger}
           details={props.details?.(shown)}
-          tools={
-            asking && <DryRun key={requested} request={request} preview={actions.dryRun} tools={tools} />
-          }
+          tools={asking && <DryRun key={requested} name="dryRunOperation" input={request} tools={tools} />}
         >
           {shown ? children?.(shown) : null}
         </ReviewBody>

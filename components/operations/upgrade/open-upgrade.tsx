@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { type StartAction, useStart } from '@/components/operations/review/use-start';
+import { useStart } from '@/components/operations/review/use-start';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -21,15 +21,14 @@ interface Props {
   upgrade: UpgradeView;
   mayOperate: boolean;
   mayAdminister: boolean;
-  resume: StartAction<{ runId: string }>;
 }
 
 /** The cluster's open upgrade: its state and the possible next steps. */
-export function OpenUpgrade({ clusterId, runId, upgrade, mayOperate, mayAdminister, resume }: Props) {
+export function OpenUpgrade({ clusterId, runId, upgrade, mayOperate, mayAdminister }: Props) {
   const t = useT();
   const [dialog, setDialog] = useState<'continue' | 'rollback' | 'finalize' | 'end'>();
   const which = { clusterId, upgradeId: upgrade.id };
-  const resuming = useStart(resume);
+  const resuming = useStart('resumeFromPage');
   const words = stateWords[upgrade.state];
   const offers = mayOperate ? upgrade.offers : [];
   const mayEnd = offers.includes('end') && (upgrade.untouched || mayAdminister);

@@ -5,7 +5,7 @@ import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-p
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { setSources, sources } from '@/lib/cluster/records/sources';
 import { handleApi } from '@/lib/entry/api/handle';
-import type { Review } from '@/lib/entry/api/routes/operations';
+import type { Review } from '@/lib/entry/api/requests/operation-schemas';
 import { startHealthChecks } from '@/lib/health/boot';
 import { runProbe } from '@/lib/health/probes/rounds';
 import { keepHostConnections } from '@/lib/inventory/hosts/connections';

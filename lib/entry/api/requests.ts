@@ -1,11 +1,51 @@
 import type { AnyRequest } from './request';
+import { accounts } from './requests/accounts';
+import { alertRules } from './requests/alert-rules';
+import { alerts } from './requests/alerts';
 import { approvals } from './requests/approvals';
+import { backupPolicies } from './requests/backup-policies';
+import { backups } from './requests/backups';
 import { changeControl } from './requests/change-control';
+import { channels } from './requests/channels';
+import { config } from './requests/config';
+import { configRepair } from './requests/config-repair';
+import { maintenance } from './requests/maintenance';
+import { offsiteCopies } from './requests/offsite-copies';
+import { offsiteTargets } from './requests/offsite-targets';
+import { operationRoutes, operations } from './requests/operations';
+import { query } from './requests/query';
+import { runControl } from './requests/run-control';
+import { runs } from './requests/runs';
+import { serverMove } from './requests/server-move';
+import { services } from './requests/services';
 import { silences } from './requests/silences';
+import { clusterState } from './requests/state';
+import { streams } from './requests/streams';
+import { tableBackups } from './requests/table-backups';
 import { oldRoutes } from './routes';
 
 /** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
 const requests = {
+  ...streams,
+  ...serverMove,
+  ...offsiteTargets,
+  ...offsiteCopies,
+  ...tableBackups,
+  ...backupPolicies,
+  ...backups,
+  ...channels,
+  ...alertRules,
+  ...alerts,
+  ...query,
+  ...accounts,
+  ...clusterState,
+  ...config,
+  ...configRepair,
+  ...operations,
+  ...runs,
+  ...runControl,
+  ...services,
+  ...maintenance,
   ...silences,
   ...approvals,
   ...changeControl,
@@ -24,6 +64,7 @@ export type Replaced<N extends RequestName> = TypesOf<N>['replaced'];
 export const allRequests: ReadonlyMap<string, AnyRequest> = new Map<string, AnyRequest>([
   ...oldRoutes.map((route) => [route.id, route] as const),
   ...Object.entries<AnyRequest>(requests),
+  ...operationRoutes,
 ]);
 
 export const requestNamed = (name: string): AnyRequest | undefined => allRequests.get(name);

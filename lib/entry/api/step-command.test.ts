@@ -7,7 +7,7 @@ import type { Kind } from '@/lib/registry/kinds';
 import type { StepAction } from '@/lib/state/answers';
 import operationHelp from '../cli/help/operations.generated.json';
 import { jsonSchema } from './json-schema';
-import { inputOf } from './routes/operations';
+import { inputOf } from './requests/operations';
 import { commandOf } from './step-command';
 
 const NAME = "行情 o'clock $HOME";

@@ -22,7 +22,7 @@ export const ChangeInput = z.object({
   copies: z.array(Key).max(10).optional(),
 });
 
-export const RevisionInput = z.object({ clusterId: Id, number: z.number().int().positive() });
+export const RevisionInput = z.object({ clusterId: Id, number: z.coerce.number<number>().int().positive() });
 
 export const DriftInput = z.object({ clusterId: Id, keys: z.array(Key).max(2000).optional() });
 

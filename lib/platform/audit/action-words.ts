@@ -124,8 +124,10 @@ export const sentences = {
     zh: '将 {name} 与密码不同的文件比较',
   },
   'cluster.pre-check': { en: 'Check the hosts of {name}', zh: '检查 {name} 的主机' },
+  'cluster.script-cancel': { en: 'Cancel a script on {node}', zh: '取消 {node} 上的脚本' },
   'cluster.script': { en: 'Run a script on {node}', zh: '在 {node} 上执行脚本' },
   'cluster.take-over': { en: 'Take over cluster {name}', zh: '接管集群 {name}' },
+  'cluster.own-accounts': { en: 'Change the query access of {name}', zh: '修改 {name} 的查询权限' },
   'cluster.own-accounts-off': {
     en: 'Let queries on {name} run under Deck’s DolphinDB account',
     zh: '允许 {name} 的查询使用 Deck 的账户',
@@ -138,6 +140,7 @@ export const sentences = {
     en: 'Require users to query {name} with their own DolphinDB accounts',
     zh: '要求 {name} 的查询使用个人 DolphinDB 账户',
   },
+  'cluster.query-logout': { en: 'Log out of DolphinDB on {name}', zh: '退出 {name} 的 DolphinDB 登录' },
   'cluster.query-login': { en: 'Log in to {name} to run queries', zh: '登录 {name} 以执行查询' },
   'cluster.update-draft': { en: 'Edit cluster {name}', zh: '修改集群 {name}' },
   'config.apply': { en: 'Apply configuration revision {revision}', zh: '应用配置修订 {revision}' },
@@ -294,6 +297,7 @@ export const sentences = {
     zh: '撤销 {name} 的“{check}”检查豁免',
   },
   'work.close-session': { en: 'Close a session of {user} on {node}', zh: '关闭 {user} 在 {node} 上的会话' },
+  'work.stop': { en: 'Stop work on {name}', zh: '终止 {name} 上的任务' },
   'work.stop-job': { en: 'Stop job {job} of {user} on {node}', zh: '终止 {user} 在 {node} 上的作业 {job}' },
   'work.stop-query': { en: 'Stop {user}’s query on {node}', zh: '终止 {user} 在 {node} 上的查询' },
 } satisfies Record<string, Text>;

@@ -6,7 +6,7 @@ import { codeTargets } from '@/lib/core/remedies/code-targets';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { joinTexts, type Remedy } from '@/lib/core/text';
 import { jsonSchema } from '@/lib/entry/api/json-schema';
-import { inputOf } from '@/lib/entry/api/routes/operations';
+import { inputOf } from '@/lib/entry/api/requests/operations';
 import { Problem } from '@/lib/entry/api/schemas';
 import { commandOf } from '@/lib/entry/api/step-command';
 import type { Kind } from '@/lib/registry/kinds';

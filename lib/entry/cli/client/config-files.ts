@@ -7,7 +7,7 @@ import { hideSecrets } from '@/lib/core/config/secret-values';
 import { classify } from '@/lib/core/config/tree';
 import { sha256 } from '@/lib/core/sha256';
 import { show } from '@/lib/core/show';
-import type { Config } from '@/lib/entry/api/routes/config';
+import type { Config } from '@/lib/entry/api/requests/config';
 import { LOCK_FILE, readDecoded } from '../read-files';
 import { UsageError } from '../usage-error';
 import { writeFiles } from '../write-files';

@@ -3,7 +3,7 @@ import { type Consent, isCovered, needsToken, outdatedTokens } from '@/lib/core/
 import { type Finding, forbids, isHazard, isQuestion, isRoutine, type Question } from '@/lib/core/finding';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import { flagOf } from '@/lib/entry/api/finding-keys';
-import type { Review } from '@/lib/entry/api/routes/operations';
+import type { Review } from '@/lib/entry/api/requests/operation-schemas';
 import { codeIsNotEnough } from '@/lib/operations/review/words';
 import { summaryLines } from '@/lib/runs/outline-view';
 import type { Flags } from '../usage';

@@ -4,7 +4,7 @@ import { deckCommand } from '@/lib/core/commands/deck-command';
 import { forbids } from '@/lib/core/finding';
 import { byCause } from '@/lib/core/merge-findings';
 import { joinTexts, type Text } from '@/lib/core/text';
-import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
+import type { DryRun, Review } from '@/lib/entry/api/requests/operation-schemas';
 import { givesUpLines, waiveLine } from '../advice/waiver';
 import { severityWords } from '../report';
 import type { Flags } from '../usage';

@@ -11,14 +11,6 @@ import { navigation } from '@/lib/entry/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
-import {
-  adoptDriftAction,
-  discardAction,
-  ignoreDriftAction,
-  restoreDriftAction,
-  revertAction,
-  reviewAdoptionAction,
-} from './actions';
 
 export default async function ConfigLayout({ children, params }: ClusterLayoutProps) {
   const user = await pageUser('viewer', params);
@@ -35,19 +27,7 @@ export default async function ConfigLayout({ children, params }: ClusterLayoutPr
     );
   return (
     <QueriesProvider>
-      <ConfigProvider
-        clusterId={clusterId}
-        userId={user.id}
-        mayEdit={hasRole(user.role, 'operator')}
-        actions={{
-          revert: revertAction,
-          setAside: discardAction,
-          reviewAdoption: reviewAdoptionAction,
-          adopt: adoptDriftAction,
-          restore: restoreDriftAction,
-          ignore: ignoreDriftAction,
-        }}
-      >
+      <ConfigProvider clusterId={clusterId} userId={user.id} mayEdit={hasRole(user.role, 'operator')}>
         <SubTabs
           sections={navigation(user.access, t, { id: clusterId, capabilities: capabilitiesOf(cluster.spec) })}
         />

@@ -9,14 +9,13 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { comeBackAfter, controllersToRestart } from '@/lib/operations/services/auto-restart';
 import { or404 } from '../../../or-404';
-import { letComeBackAction } from './actions';
 
 export const metadata: Metadata = { title: 'Services · 系统服务' };
 
 export default async function ServicesPage({ params }: { params: Promise<{ clusterId: string }> }) {
   const user = await pageUser('viewer', params);
   const { clusterId } = await params;
-  const props = { clusterId, mayOperate: hasRole(user.role, 'operator'), letComeBack: letComeBackAction };
+  const props = { clusterId, mayOperate: hasRole(user.role, 'operator') };
   if ((await or404(resolveCluster(clusterId))).containerized) {
     const seconds = await comeBackAfter(clusterId).catch(() => undefined);
     const toRestart = seconds === undefined ? [] : await controllersToRestart(clusterId, seconds);

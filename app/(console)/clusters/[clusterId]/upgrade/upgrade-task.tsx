@@ -14,7 +14,6 @@ import { upgradePage } from '@/lib/operations/upgrade/queries';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
 import { registerDownloadAction, registerImageAction } from '../../../packages/actions';
-import { resumeRunAction } from '../../../runs/actions';
 import { RunSection } from '../../../runs/run-section';
 import { clusterOr404 } from '../cluster';
 
@@ -60,7 +59,6 @@ export async function UpgradeTask({ clusterId, user, runId }: Props): Promise<Re
       runId={currentRun(open)}
       mayOperate={mayOperate}
       mayAdminister={hasRole(user.role, 'administrator')}
-      resume={resumeRunAction}
     />
   ) : (
     <ClosedUpgrade clusterId={clusterId} current={view.current} />

@@ -4,7 +4,7 @@ import { AppError } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
 import { isHostFault } from '@/lib/core/host-codes';
 import type { Text } from '@/lib/core/text';
-import type { Review } from '@/lib/entry/api/routes/operations';
+import type { Review } from '@/lib/entry/api/requests/operation-schemas';
 import { missingFlags } from '../consent';
 import { linesOf } from '../deploy/checks';
 import { EXIT, Failure, failure } from '../failure';

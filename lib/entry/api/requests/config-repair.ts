@@ -2,14 +2,23 @@ import 'server-only';
 import { z } from 'zod';
 import { ignoreDrift } from '@/lib/cluster/revisions/drift';
 import { discardRevision } from '@/lib/cluster/revisions/history';
+import { getLocale } from '@/lib/core/i18n/locale';
+import type { Locale } from '@/lib/core/text';
 import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-drift';
+import { configure } from '@/lib/operations/configure/operation';
 import { restoreDrift } from '@/lib/operations/configure/restore-drift';
-import { AdoptInput, ChangeInput, DriftInput, IgnoreInput } from '@/lib/operations/configure/schemas';
+import {
+  AdoptInput,
+  ChangeInput,
+  DriftInput,
+  IgnoreInput,
+  RevisionInput,
+} from '@/lib/operations/configure/schemas';
 import { reviewRevert } from '@/lib/operations/nodes/restore-revision';
-import { forward } from '../forward';
-import { type ApiRoute, command, route } from '../route';
-import { FileDiff, Finding } from '../schemas';
-import { revisionNumber } from './config';
+import { review } from '@/lib/operations/operation';
+import { requireReach } from '@/lib/operations/review/reach';
+import { type Caller, request } from '../request';
+import { Done, FileDiff, Finding } from '../schemas';
 
 const Change = ChangeInput.omit({ clusterId: true }).describe(
   'Send this as the `input` of the operation `configure`.',
@@ -21,17 +30,27 @@ const Files = z.object({
 const drift = '/clusters/{clusterId}/config/drift';
 const revision = '/clusters/{clusterId}/config/revisions/{number}';
 const write = { method: 'POST', tag: 'Configuration', role: 'operator', exempt: 'deck-only' } as const;
-const review = { ...write, exempt: 'reads' } as const;
+const preview = { ...write, exempt: 'reads' } as const;
 
-export const configRepairRoutes: ApiRoute[] = [
-  route({
-    ...review,
-    id: 'reviewDriftAdoption',
+/** The language of a proposed change's note. */
+const localeOf = async ({ token }: Caller): Promise<Locale> => (token ? 'en' : getLocale());
+
+export const configRepair = {
+  /** Previews a change while the user types it. */
+  previewConfig: request({
+    ...preview,
+    input: ChangeInput,
+    async run(change, { access }) {
+      await requireReach(access, change);
+      return review(configure, change);
+    },
+  }),
+  reviewDriftAdoption: request({
+    ...preview,
     path: `${drift}/review-adopt`,
     summary: 'Preview adopting the changes made outside Deck',
-    actions: ['reviewAdoptionAction'],
-    body: Files,
-    response: z.object({
+    input: Files,
+    output: z.object({
       diffs: z.array(FileDiff),
       findings: z.array(Finding),
       shown: AdoptInput.shape.shown,
@@ -39,63 +58,60 @@ export const configRepairRoutes: ApiRoute[] = [
         'The `input` of the operation `configure` that saves edits on disk through the leader. Start it yourself if it needs a consent or an approval.',
       ),
     }),
-    handle: ({ params, body }) => reviewAdoption({ ...body, ...params }),
+    run: (input) => reviewAdoption(input),
+    forApi: (found) => found,
   }),
-  route({
+  adoptDrift: request({
     ...write,
     exempt: 'request',
-    id: 'adoptDrift',
     path: `${drift}/adopt`,
     summary: 'Record the changes made outside Deck as a new revision',
     description:
       'Send `shown` from `review-adopt`, so that Deck adopts only what you have reviewed. If it returned an `input`, Deck starts that run, and the revision counts once the run has succeeded.',
-    actions: ['adoptDriftAction'],
-    body: AdoptInput.omit({ clusterId: true }),
-    response: z.object({ revision: z.number(), runId: z.string().optional() }),
-    handle: ({ params, body, actor }) => adoptDrift({ ...body, ...params }, actor),
+    audit: 'config.drift-adopt',
+    input: AdoptInput,
+    output: z.object({ revision: z.number(), runId: z.string().optional() }),
+    run: (input, actor) => adoptDrift(input, actor),
   }),
-  route({
-    ...review,
-    id: 'reviewDriftRestore',
+  reviewDriftRestore: request({
+    ...preview,
     path: `${drift}/review-restore`,
     summary: 'Get the change that would undo the changes made outside Deck',
-    actions: ['restoreDriftAction'],
-    body: Files,
-    response: z.object({ input: Change }),
-    handle: async ({ params, body }) => ({ input: await restoreDrift({ ...body, ...params }, 'en') }),
+    input: Files,
+    output: z.object({ input: Change }),
+    run: async (input, actor) => restoreDrift(input, await localeOf(actor)),
+    forApi: (input) => ({ input }),
   }),
-  forward({
+  ignoreDrift: request({
     ...write,
-    id: 'ignoreDrift',
     path: `${drift}/ignore`,
     summary: 'Ignore differences until their values change, or stop ignoring them',
-    actions: ['ignoreDriftAction'],
+    audit: 'config.drift-ignore',
     input: IgnoreInput,
+    output: Done,
     run: ({ clusterId, items, ignored }, actor) => ignoreDrift(clusterId, items, ignored, actor),
+    forApi: () => ({ done: true as const }),
   }),
-  route({
-    ...review,
-    id: 'reviewRevert',
+  reviewRevert: request({
+    ...preview,
     path: `${revision}/review-revert`,
     summary: 'Get the change that would revert to a revision',
-    actions: ['revertAction'],
-    response: z.object({
+    input: RevisionInput,
+    output: z.object({
       way: z
         .enum(['documents', 'nodes'])
         .describe('`nodes` means that the revision has other nodes. Change them with the operation `setup`.'),
       input: Change.optional(),
     }),
-    async handle({ params }) {
-      const back = await reviewRevert(params.clusterId, revisionNumber(params), 'en');
-      return back.way === 'nodes' ? back : { way: back.way, input: back.change };
-    },
+    run: async ({ clusterId, number }, actor) => reviewRevert(clusterId, number, await localeOf(actor)),
+    forApi: (back) => (back.way === 'nodes' ? back : { way: back.way, input: back.change }),
   }),
-  command({
+  discardRevision: request({
     ...write,
-    id: 'discardRevision',
     path: `${revision}/discard`,
     summary: 'Discard a failed revision',
-    actions: ['discardAction'],
-    handle: ({ params, actor }) => discardRevision(params.clusterId, revisionNumber(params), actor),
+    audit: 'config.discard',
+    input: RevisionInput,
+    run: ({ clusterId, number }, actor) => discardRevision(clusterId, number, actor),
   }),
-];
+};

@@ -1,16 +1,16 @@
 import 'server-only';
 import { z } from 'zod';
-import { StartOptions } from '@/lib/change-control/schemas';
-import { startOperation } from '@/lib/change-control/start';
 import { checkCompatibility, storedReport } from '@/lib/cluster/compatibility/check';
-import { sharedReport } from '@/lib/cluster/compatibility/download';
+import { reportFile, sharedReport } from '@/lib/cluster/compatibility/download';
 import { checkFully } from '@/lib/cluster/compatibility/full-check';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { download } from '@/lib/core/http/download';
 import { clusterLicences } from '@/lib/operations/licence/gather-facts';
 import { storeKept } from '@/lib/operations/licence/host-files';
-import { autoRestartChange, comeBackAfter } from '@/lib/operations/services/auto-restart';
-import { existingCluster } from '../existing-cluster';
-import { type ApiRoute, route } from '../route';
-import { Problem, Started, Time } from '../schemas';
+import { upgradePage } from '@/lib/operations/upgrade/queries';
+import { Paging, pageNewest, pageOf } from '../paging';
+import { request } from '../request';
+import { Problem, Time } from '../schemas';
 
 const LicenceFile = z.object({ name: z.string(), sha256: z.string(), error: Problem.optional() });
 const Details = z.array(z.unknown()).describe('The structure of these items may change.');
@@ -30,37 +30,46 @@ const Compatibility = z.object({
     .describe('Null before the first check.'),
 });
 
+const Upgrade = z.object({
+  id: z.string(),
+  state: z.string(),
+  method: z.string(),
+  from: z.string(),
+  to: z.string(),
+  runId: z.string(),
+  rollbackRunId: z.string().optional(),
+  createdAt: Time,
+  createdBy: z.string(),
+  endedAt: Time.optional(),
+});
+
 const cluster = '/clusters/{clusterId}';
 const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
 const write = { method: 'POST', tag: 'Clusters', role: 'operator' } as const;
 
-export const maintenanceRoutes: ApiRoute[] = [
-  route({
+export const maintenance = {
+  getCompatibility: request({
     ...read,
-    id: 'getCompatibility',
     path: `${cluster}/compatibility`,
     summary: 'Get the last check of the server functions that Deck uses',
-    response: Compatibility,
-    handle: async ({ params }) => ({ report: (await storedReport(await existingCluster(params))) ?? null }),
+    output: Compatibility,
+    run: async ({ clusterId }) => ({ report: (await storedReport(clusterId)) ?? null }),
   }),
-  route({
+  checkCompatibility: request({
     ...write,
-    id: 'checkCompatibility',
     path: `${cluster}/compatibility/check`,
     summary: 'Check the server functions that Deck uses',
     exempt: 'reads',
-    response: Compatibility,
-    handle: async ({ params }) => ({ report: await checkCompatibility(params.clusterId) }),
+    output: Compatibility,
+    run: async ({ clusterId }) => ({ report: await checkCompatibility(clusterId) }),
   }),
-  route({
+  createCompatibilityReport: request({
     ...write,
-    id: 'createCompatibilityReport',
     path: `${cluster}/compatibility/report`,
     summary:
       'Check the server functions, run Deck’s read-only queries on each role, and get a report to share',
     exempt: 'reads',
-    actions: ['checkCompatibilityAction'],
-    response: z.object({
+    output: z.object({
       report: z.object({
         deck: z.string(),
         checkedAt: Time,
@@ -72,18 +81,23 @@ export const maintenanceRoutes: ApiRoute[] = [
         readers: Readers,
       }),
     }),
-    async handle({ params }) {
-      const clusterId = await existingCluster(params);
+    async run({ clusterId }) {
       await checkFully(clusterId);
-      return { report: await sharedReport(clusterId) };
     },
+    forApi: async (_, { clusterId }) => ({ report: await sharedReport(clusterId) }),
   }),
-  route({
+  downloadCompatibility: request({
     ...read,
-    id: 'getLicenceFiles',
+    input: OfCluster,
+    download: 'application/json',
+    run: async ({ clusterId }) =>
+      download('deck-compatibility.json', 'application/json', await reportFile(clusterId)),
+  }),
+  getLicenceFiles: request({
+    ...read,
     path: `${cluster}/licence-files`,
     summary: 'Read the licence files on a cluster’s hosts',
-    response: z.object({
+    output: z.object({
       hosts: z.array(
         z.object({
           hostId: z.string(),
@@ -95,47 +109,28 @@ export const maintenanceRoutes: ApiRoute[] = [
         }),
       ),
     }),
-    handle: ({ params }) => clusterLicences(params.clusterId),
+    run: ({ clusterId }) => clusterLicences(clusterId),
+    forApi: (found) => found,
   }),
-  route({
+  storeKeptLicence: request({
     ...write,
-    id: 'storeKeptLicence',
     path: `${cluster}/licence-files/store`,
     summary: 'Store a kept licence file in Deck, so that you can install it again',
     exempt: 'deck-only',
-    actions: ['storeKeptAction'],
-    body: z.object({ hostId: z.string().max(64), dir: z.string().max(1000), name: z.string().max(100) }),
-    response: z.object({ licenceId: z.string() }),
-    handle: async ({ params, body, actor }) => ({
-      licenceId: await storeKept({ ...body, ...params }, actor),
-    }),
+    audit: 'licence.add',
+    input: z.object({ hostId: z.string().max(64), dir: z.string().max(1000), name: z.string().max(100) }),
+    output: z.object({ licenceId: z.string() }),
+    run: async (input, actor) => ({ licenceId: await storeKept(input, actor) }),
   }),
-  route({
+  listUpgrades: request({
     ...read,
-    id: 'getAutoRestart',
-    path: `${cluster}/auto-restart`,
-    summary: 'Get whether the controllers are set to start data and compute nodes automatically',
-    response: z.object({ on: z.boolean() }),
-    handle: async ({ params }) => ({ on: (await comeBackAfter(params.clusterId)) > 0 }),
+    path: `${cluster}/upgrades`,
+    summary: 'List the last 50 upgrades of a cluster, newest first',
+    input: Paging,
+    output: pageOf(Upgrade),
+    async run({ clusterId, ...query }) {
+      const { open, past } = await upgradePage(clusterId);
+      return pageNewest(open ? [open, ...past] : past, query);
+    },
   }),
-  route({
-    ...write,
-    id: 'setAutoRestart',
-    path: `${cluster}/auto-restart`,
-    summary: 'Set whether the controllers start data and compute nodes automatically',
-    exempt: 'request',
-    starts: true,
-    actions: ['letComeBackAction'],
-    body: StartOptions.extend({ on: z.boolean() }),
-    response: Started,
-    handle: ({ params, body: { on, ...options }, actor, once }) =>
-      once({ on, ...options }, async (also) => {
-        const input = await autoRestartChange(params.clusterId, on);
-        return startOperation(
-          { ...options, kind: 'configure', input, consent: { accepted: [] } },
-          actor,
-          also,
-        );
-      }),
-  }),
-];
+};

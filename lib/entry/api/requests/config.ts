@@ -1,13 +1,15 @@
 import 'server-only';
 import { z } from 'zod';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { listRevisions } from '@/lib/cluster/revisions/history';
+import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { settleRevisions } from '@/lib/cluster/revisions/store';
 import { hideSecrets } from '@/lib/core/config/secret-values';
+import { RevisionInput } from '@/lib/operations/configure/schemas';
 import { shownConfig, shownDrift, shownRevision } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';
-import { existingCluster } from '../existing-cluster';
 import { numberCursor, Paging, pageOf, toPage } from '../paging';
-import { invalidField } from '../parse';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { FileDiff, Finding, named, Text, Time } from '../schemas';
 
 const Document = z.object({
@@ -88,8 +90,7 @@ const Drift = z.object({
   images: z.array(Finding).optional().describe('The containers whose image is not the recorded one.'),
 });
 
-async function revisionPage(clusterId: string, paging: Paging) {
-  await existingCluster({ clusterId });
+async function revisionPage({ clusterId, ...paging }: Paging & { clusterId: string }) {
   await settleRevisions(clusterId);
   const rows = await db().configRevision.findMany({
     where: { clusterId, number: { lt: numberCursor(paging) } },
@@ -106,76 +107,83 @@ async function revisionPage(clusterId: string, paging: Paging) {
   return toPage(revisions, paging, ({ number }) => number);
 }
 
-export function revisionNumber({ number }: { number: string }): number {
-  if (!/^\d{1,9}$/.test(number))
-    invalidField(['number'], { en: 'Enter a revision number, such as 3.', zh: '请输入修订号，例如 3。' });
-  return Number(number);
-}
-
 const read = { method: 'GET', tag: 'Configuration', role: 'viewer' } as const;
 
-export const configRoutes: ApiRoute[] = [
-  route({
+export const config = {
+  getConfig: request({
     ...read,
-    id: 'getConfig',
     path: '/clusters/{clusterId}/config',
     summary: 'Read the current config files',
     description:
       'Tokens with the Viewer role get `***` in place of passwords and other secrets. To change a file, use the operation `configure`.',
-    query: z.object({
+    input: z.object({
       secrets: z
         .literal('hidden')
         .optional()
         .describe(
           'Masks passwords and other secrets in the response, even if your API token’s role (Operator or Administrator) may see them.',
         ),
+      fresh: z
+        .enum(['true', 'false'])
+        .default('true')
+        .describe('`false` joins a read that is already in progress.'),
     }),
-    response: Config,
-    async handle({ params, query, actor }) {
-      const config = await shownConfig(params.clusterId, actor.role, { fresh: true });
-      return query.secrets ? hideSecrets(config) : config;
+    output: Config,
+    async run({ clusterId, secrets, fresh }, { role }) {
+      const view = await shownConfig(clusterId, role, { fresh: fresh === 'true' });
+      return secrets ? hideSecrets(view) : view;
     },
+    forApi: (view) => view,
   }),
-  route({
+  getDrift: request({
     ...read,
-    id: 'getDrift',
     path: '/clusters/{clusterId}/config/drift',
     summary: 'Get the result of the last check for changes made outside Deck',
-    response: Drift,
-    handle: async ({ params, actor }) => shownDrift(await existingCluster(params), actor.role),
+    output: Drift,
+    run: ({ clusterId }, { role }) => shownDrift(clusterId, role),
+    forApi: (report) => report,
   }),
-  route({
+  listRevisions: request({
     ...read,
-    id: 'listRevisions',
     path: '/clusters/{clusterId}/config/revisions',
     summary: 'List revisions, newest first',
-    query: Paging,
-    response: pageOf(Revision),
-    handle: ({ params, query }) => revisionPage(params.clusterId, query),
+    input: Paging,
+    output: pageOf(Revision),
+    run: revisionPage,
   }),
-  route({
+  /** The revisions with their edits, and the nodes that wait for a restart. */
+  getConfigHistory: request({
     ...read,
-    id: 'getRevision',
+    input: OfCluster,
+    async run({ clusterId }) {
+      const [revisions, marks] = await Promise.all([listRevisions(clusterId), restartMarks(clusterId)]);
+      return { revisions, marks };
+    },
+  }),
+  getRevision: request({
+    ...read,
     path: '/clusters/{clusterId}/config/revisions/{number}',
     summary: 'Get a configuration revision with its changes and files',
-    response: Revision.extend({
+    input: RevisionInput,
+    output: Revision.extend({
       restart: z
         .array(z.string())
         .describe('The nodes that must restart for this configuration revision to take effect.'),
       diffs: z.array(FileDiff),
       documents: z.array(Document),
     }),
-    handle: ({ params, actor }) => shownRevision(params.clusterId, revisionNumber(params), actor.role),
+    run: ({ clusterId, number }, { role }) => shownRevision(clusterId, number, role),
+    forApi: (revision) => revision,
   }),
-  route({
-    id: 'checkDrift',
+  checkDrift: request({
     method: 'POST',
     path: '/clusters/{clusterId}/config/drift/check',
     tag: read.tag,
     summary: 'Check now for changes made outside Deck',
     role: 'operator',
     exempt: 'reads',
-    response: Drift,
-    handle: async ({ params, actor }) => shownDrift(await existingCluster(params), actor.role, { now: true }),
+    output: Drift,
+    run: ({ clusterId }, { role }) => shownDrift(clusterId, role, { now: true }),
+    forApi: (report) => report,
   }),
-];
+};

@@ -7,11 +7,7 @@ import { storeRunError } from '@/lib/testing/rows';
 import { startRun } from '@/lib/testing/runs/engine';
 import { ended, FakeWorld, fakeDeps, planOf } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { GET as events } from './[runId]/events/route';
-import { GET as log } from './[runId]/log/route';
-import { GET as run } from './[runId]/route';
-import { GET as script } from './[runId]/script/route';
-import { GET as list } from './route';
+import { handleConsole } from '../console';
 
 const session = vi.hoisted(() => ({ requireUser: vi.fn(), actorOf: vi.fn() }));
 vi.mock('@/lib/identity/auth/session', () => session);
@@ -41,39 +37,36 @@ beforeEach(() => {
   });
 });
 
-const of = (id: string) => ({ params: Promise.resolve({ runId: id }) });
-const get = (query = '', headers: Record<string, string> = {}) =>
-  new Request(`http://deck/api/runs/x${query}`, { headers });
+const get = (name: string, query: string, init?: RequestInit) =>
+  handleConsole(new Request(`http://deck/api/${name}?${query}`, init), { params: Promise.resolve({ name }) });
+const ofOneRun = ['followRun', 'listRunLog', 'downloadRunLog', 'getRun', 'downloadRunScript'];
+const statuses = (names: string[]) =>
+  Promise.all(names.map(async (name) => (await get(name, 'runId=nothing')).status));
 
 test('every route returns 401 to a guest, even for a run that does not exist', async () => {
   session.requireUser.mockRejectedValue(new AppError('AUTH-REQUIRED', { en: 'Sign in.', zh: '请登录。' }));
-  const answers = await Promise.all([
-    list(get()),
-    ...[events, log, run, script].map((route) => route(get(), of('nothing'))),
-  ]);
-  expect(answers.map((answer) => answer.status)).toEqual([401, 401, 401, 401, 401]);
+  expect(await statuses(['listRuns', ...ofOneRun])).toEqual([401, 401, 401, 401, 401, 401]);
 });
 
 test('every route for a single run returns 404 if the run does not exist', async () => {
-  const answers = await Promise.all([events, log, run, script].map((route) => route(get(), of('nothing'))));
-  expect(answers.map((answer) => answer.status)).toEqual([404, 404, 404, 404]);
+  expect(await statuses(ofOneRun)).toEqual([404, 404, 404, 404, 404]);
 });
 
 test('the routes return a run, the run list, the script and the log', async () => {
-  expect(await (await run(get(), of(runId))).json()).toMatchObject({
+  expect(await (await get('getRun', `runId=${runId}`)).json()).toMatchObject({
     id: runId,
     status: 'succeeded',
     done: 1,
     total: 1,
   });
-  expect(await (await list(get())).json()).toMatchObject({
-    runs: [{ id: runId }],
+  expect(await (await get('listRuns', '')).json()).toMatchObject({
+    items: [{ id: runId }],
   });
-  expect((await log(get('?format=json&limit=none'), of(runId))).status).toBe(400);
-  expect(await (await script(get(), of(runId))).text()).toContain('touch /tmp/a');
-  expect(await (await log(get('?step=a'), of(runId))).text()).toMatch(/n50\n$/);
-  const page = await (await log(get('?format=json&step=a&limit=10'), of(runId))).json();
-  expect([page.lines.length, page.lines[9].text]).toEqual([10, 'n10']);
+  expect((await get('listRunLog', `runId=${runId}&limit=none`)).status).toBe(400);
+  expect(await (await get('downloadRunScript', `runId=${runId}`)).text()).toContain('touch /tmp/a');
+  expect(await (await get('downloadRunLog', `runId=${runId}&stepKey=a`)).text()).toMatch(/n50\n$/);
+  const page = await (await get('listRunLog', `runId=${runId}&stepKey=a&limit=10`)).json();
+  expect([page.items.length, page.items[9].text]).toEqual([10, 'n10']);
 });
 
 async function firstLog(answer: Response, leave: AbortController) {
@@ -87,15 +80,12 @@ async function firstLog(answer: Response, leave: AbortController) {
 
 test('the event stream sets no-transform, resumes after the last line received, and closes on disconnect', async () => {
   for (const [query, headers, first] of [
-    ['?after=41', {}, 'n41'],
-    ['?after=3', { 'last-event-id': '46' }, 'n46'],
-    ['?tail=2', {}, 'n49'],
+    ['after=41', {}, 'n41'],
+    ['after=3', { 'last-event-id': '46' }, 'n46'],
+    ['tail=2', {}, 'n49'],
   ] as const) {
     const leave = new AbortController();
-    const answer = await events(
-      new Request(`http://deck/x${query}`, { headers, signal: leave.signal }),
-      of(runId),
-    );
+    const answer = await get('followRun', `runId=${runId}&${query}`, { headers, signal: leave.signal });
     expect(answer.headers.get('cache-control')).toContain('no-transform');
     expect((await firstLog(answer, leave))[0]?.text).toBe(first);
   }
@@ -105,7 +95,7 @@ test('an error that was stored without a remedy is returned with the default one
   const error = { code: 'START-EXITED', text: { en: 'The node exited.', zh: '节点已退出。' } };
   await storeRunError(runId, error);
   const shown = { ...error, remedy: { en: expect.stringContaining('resume the run') } };
-  expect(await (await run(get(), of(runId))).json()).toMatchObject({
+  expect(await (await get('getRun', `runId=${runId}`)).json()).toMatchObject({
     error: shown,
     stages: [{ steps: [{ error: shown }] }],
   });
