@@ -30,20 +30,20 @@ test.use({ scenario: leanCluster });
 
 /** Returns the response of every page and GET route, except streams, which never finish. */
 async function readAll(page: Page, clusterId: string): Promise<{ url: string; body: Buffer }[]> {
-  const { runs } = await (await page.request.get(`/api/runs?cluster=${clusterId}`)).json();
+  const { items: runs } = await (await page.request.get(`/api/listRuns?clusterId=${clusterId}`)).json();
   const numbers = (await revisions(page, clusterId)).map(({ number }) => number);
   const runId = runs[0].id as string;
   const hostId = 'none';
   const routes = apiRoutes()
-    .filter(({ method, address }) => method === 'GET' && !/\/(events|live|follow|download)$/.test(address))
-    .map(({ address }) => address.replace('clusters/x', `clusters/${clusterId}`));
+    .filter(({ method, address }) => method === 'GET' && !/live$|follow|downloadLog/i.test(address))
+    .map(({ address }) => `${address}?clusterId=${clusterId}`);
   const locations = [
     ...tour({ clusterId, runId, hostId }),
     ...numbers.map((number) => `/clusters/${clusterId}/config/revisions/${number}`),
     ...routes.flatMap((address) => {
-      if (address.endsWith('revisions/x')) return numbers.map((number) => address.replace(/x$/, `${number}`));
-      if (!address.includes('runs/x')) return [address];
-      return runs.map(({ id }: { id: string }) => address.replace('runs/x', `runs/${id}`));
+      if (address.includes('/getRevision?')) return numbers.map((number) => `${address}&number=${number}`);
+      if (!/Run(?!s)|WaysOn/.test(address)) return [address];
+      return runs.map(({ id }: { id: string }) => `${address}&runId=${id}`);
     }),
   ];
   const read = async (url: string) => ({ url, body: await (await page.request.get(url)).body() });
@@ -52,7 +52,7 @@ async function readAll(page: Page, clusterId: string): Promise<{ url: string; bo
 
 /** The revisions as the page gets them, newest first. */
 async function revisions(page: Page, id: string): Promise<RevisionSummary[]> {
-  const answer = await page.request.get(`/api/clusters/${id}/config/revisions`);
+  const answer = await page.request.get(`/api/getConfigHistory?clusterId=${id}`);
   return (await answer.json()).revisions;
 }
 
@@ -348,7 +348,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await page.waitForURL('**/runs/*');
     await runEnds(page, 'succeeded');
     expect(await file(first, 'controller.cfg')).toBe(deployed.replace('=512', '=601'));
-    const { marks } = await (await page.request.get(`/api${config}/revisions`)).json();
+    const { marks } = await (await page.request.get(`/api/getConfigHistory?clusterId=${id}`)).json();
     expect(marks).not.toContainEqual(expect.objectContaining({ alias: 'controller1' }));
     expect(await online('maxConnections')).toEqual(['601', '601', '601']);
     expect((await revisions(page, id))[0]).toMatchObject({ kind: 'change', restart: [] });
@@ -407,13 +407,15 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await reader.goto(`${config}/drift`);
     await expect(reader.getByText('Last checked:')).toBeVisible();
     await expect(reader.getByRole('button', { name: /Check now|Adopt|Restore|Ignore/ })).toHaveCount(0);
-    const answer = await reader.request.post(`/api${config}/review`, { data: { documents: [] } });
+    const answer = await reader.request.post('/api/previewConfig', {
+      data: { clusterId: id, documents: [] },
+    });
     expect(answer.status()).toBe(403);
 
     const answers = await readAll(reader, id);
     const needles = needlesOf(planted);
     const shown = answers.filter(({ body }) => body.includes('metricsToken')).map(({ url }) => url);
-    expect(shown, 'the parameters are there').toContain(`/api/clusters/${id}/config`);
+    expect(shown, 'the parameters are there').toContain(`/api/getConfig?clusterId=${id}`);
     expect(answers.flatMap(({ url, body }) => found(needles, url, body))).toEqual([]);
     await reader.context().close();
   });

@@ -43,7 +43,7 @@ test('deployment errors are reported in both languages, and the deployment conti
       await expect(page.getByText('V-LIC-01').first()).toBeVisible();
       await expect(page.getByRole('button', { name: word })).toBeDisabled();
     }
-    const { runs } = await (await page.request.get('/api/runs')).json();
+    const { items: runs } = await (await page.request.get('/api/listRuns')).json();
     expect(runs).toEqual([]);
     await uploadLicence(page, clusterId, 'too-small');
     // Deck has shrunk its own layout to this licence, so the user insists on the full one.

@@ -48,7 +48,7 @@ test('logs of running and stopped nodes can be filtered, searched, opened at a t
   const runId = arranged.runId as string;
   await page.goto(`/runs/${runId}`);
   // Browsers allow six connections per address, so a tab uses only one.
-  await expect.poll(streams).toEqual([`/api/runs/${runId}/events`]);
+  await expect.poll(streams).toEqual(['/api/followRun']);
 
   await test.step('a data node’s log is read through its agent, newest line first', async () => {
     await open(page, clusterId, 'nodes=datanode1');

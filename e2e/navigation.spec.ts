@@ -43,7 +43,7 @@ test('the tabs, the menu and the search lead to pages, nodes, tables and reviews
   });
 
   await test.step('an action opens its review and starts nothing', async () => {
-    const runs = async () => (await page.request.get('/api/runs')).json();
+    const runs = async () => (await page.request.get('/api/listRuns')).json();
     const before = await runs();
     await search(page, 'restart datanode2');
     await page.keyboard.press('Enter');

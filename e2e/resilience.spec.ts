@@ -32,7 +32,8 @@ const release = (role: string) =>
   onEveryHost(`rm /run/simulator-halts-${role}; pkill -CONT ${nodesOf(role)}; true`);
 /** Counts how often a run found a process that it did not start. */
 const meetings = async (page: Page, runId: string) =>
-  (await (await page.request.get(`/api/runs/${runId}/log`)).text()).split('is already running as').length - 1;
+  (await (await page.request.get(`/api/downloadRunLog?runId=${runId}`)).text()).split('is already running as')
+    .length - 1;
 /** Continues the suspended processes once the resumed run has found one of them. */
 const releaseWhenMet = (role: string) => async (page: Page, runId: string, metBefore: number) => {
   const met = async () => (await meetings(page, runId)) > metBefore;
@@ -240,8 +241,8 @@ const packagesOnHosts = async () =>
 /** A page that was open while the server died and came back shows every line of the log once. */
 async function expectEveryLineOnce(page: Page, runId: string): Promise<void> {
   await expect(lost(page)).toBeHidden();
-  const answer = await page.request.get(`/api/runs/${runId}/log?format=json&limit=500`);
-  const { lines }: { lines: { seq: number; text: string; stepKey?: string; at: string }[] } =
+  const answer = await page.request.get(`/api/listRunLog?runId=${runId}&limit=500`);
+  const { items: lines }: { items: { seq: number; text: string; stepKey?: string; at: string }[] } =
     await answer.json();
   expect(lines.map((line) => line.seq)).toEqual(lines.map((_, at) => at + 1));
   const steps = new Map(

@@ -268,11 +268,11 @@ test('entered secrets appear in no file, log, response, page or process list', a
     await expect(page.getByText('startController.sh').first()).toBeAttached();
     await keepPage();
     const downloads = [
-      `/api/runs/${runId}/log`,
-      `/api/runs/${runId}/log?format=json&limit=500`,
-      `/api/runs/${runId}/script`,
-      `/api/runs/${runId}`,
-      '/api/runs',
+      `/api/downloadRunLog?runId=${runId}`,
+      `/api/listRunLog?runId=${runId}&limit=500`,
+      `/api/downloadRunScript?runId=${runId}`,
+      `/api/getRun?runId=${runId}`,
+      '/api/listRuns',
       '/api/hosts',
       `/api/clusters/${clusterId}/plan?until=start`,
     ];
@@ -301,7 +301,7 @@ test('entered secrets appear in no file, log, response, page or process list', a
     // Verify the search itself with a value that must be found.
     const sure = needlesOf({ name: 'market-data' }).slice(0, 1);
     const locations = everything.flatMap(({ url, body }) => found(sure, url, body));
-    for (const location of ['deck.db', '/script', 'as shown', '/api/runs']) {
+    for (const location of ['deck.db', '/downloadRunScript', 'as shown', '/api/listRuns']) {
       expect(
         locations.some((each) => each.includes(location)),
         `market-data in ${location}`,

@@ -237,7 +237,7 @@ test('nodes are added to a running cluster, then removed and re-added by reverti
     await expectContents(controller, 2);
   });
 
-  const { revisions } = await (await page.request.get(`/api/clusters/${id}/config/revisions`)).json();
+  const { revisions } = await (await page.request.get(`/api/getConfigHistory?clusterId=${id}`)).json();
   expect(
     revisions.map((each: { kind: string; status: string; revertOf?: number }) =>
       [each.kind, each.status, each.revertOf].join(' ').trim(),

@@ -88,7 +88,9 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await deck.kill9();
   await deck.restart();
   await until('Deck has resumed the backup', async () => {
-    const { status, attempt } = await (await page.request.get(run.replace('/runs/', '/api/runs/'))).json();
+    const { status, attempt } = await (
+      await page.request.get(run.replace('/runs/', '/api/getRun?runId='))
+    ).json();
     return status === 'running' && attempt === 2;
   });
   await onHost(first, `kill -9 $(pgrep -f 'localSite [^ ]*:datanode1 '); rm ${HOOKS}.*`);

@@ -102,7 +102,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   expect(await rows()).toBe(6);
   expect(await own()).toEqual(ownBefore);
   expect(new Set(await onEveryHost('cat /opt/dolphindb/ran'))).toEqual(new Set([`1 ${newer}`]));
-  const log = await page.request.get(`/api/runs/${page.url().split('/').at(-1)}/log?format=text`);
+  const log = await page.request.get(`/api/downloadRunLog?runId=${page.url().split('/').at(-1)}`);
   expect((await log.text()).match(/DownLoadSuccess/g)).toHaveLength(hosts.length);
 
   await page.goto(`/clusters/${id}/upgrade`);

@@ -67,11 +67,9 @@ export async function journey(
   await test.step('the generated password replaces the default one and is not shown again', async () => {
     await expect(signsIn('123456')).rejects.toThrow();
     await signsIn(password);
-    const run = `/api/runs/${page.url().split('/').at(-1)}`;
+    const runId = page.url().split('/').at(-1);
     for (const location of [
-      run,
-      `${run}/log`,
-      `${run}/script`,
+      ...['getRun', 'downloadRunLog', 'downloadRunScript'].map((name) => `/api/${name}?runId=${runId}`),
       '/audit',
       progress,
       `/clusters/new/${id}/start`,

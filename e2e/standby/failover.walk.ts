@@ -77,7 +77,7 @@ test('a rolling upgrade survives Deck being paused, killed and disconnected, and
     const runId = page.url().split('/').at(-1);
 
     const steps = async () => {
-      const { stages } = await (await page.request.get(`${active.url}/api/runs/${runId}`)).json();
+      const { stages } = await (await page.request.get(`${active.url}/api/getRun?runId=${runId}`)).json();
       return stages.flatMap((stage) => stage.steps);
     };
     const done = async () =>

@@ -115,9 +115,9 @@ export async function openLog(page: Page): Promise<Locator> {
   return log;
 }
 
-/** Fetches the run from `GET /api/runs/ID` with the page's session. */
+/** Fetches the run with the page's session. */
 export async function runView(page: Page, runId: string) {
-  const answer = await page.request.get(`/api/runs/${runId}`);
+  const answer = await page.request.get(`/api/getRun?runId=${runId}`);
   expect(answer.status()).toBe(200);
   return answer.json();
 }

@@ -9,19 +9,26 @@ import { changeControl } from './requests/change-control';
 import { channels } from './requests/channels';
 import { config } from './requests/config';
 import { configRepair } from './requests/config-repair';
+import { health } from './requests/health';
 import { maintenance } from './requests/maintenance';
 import { offsiteCopies } from './requests/offsite-copies';
 import { offsiteTargets } from './requests/offsite-targets';
 import { operationRoutes, operations } from './requests/operations';
 import { query } from './requests/query';
+import { reports } from './requests/reports';
 import { runControl } from './requests/run-control';
 import { runs } from './requests/runs';
 import { serverMove } from './requests/server-move';
 import { services } from './requests/services';
+import { settings } from './requests/settings';
+import { signIn } from './requests/sign-in';
 import { silences } from './requests/silences';
 import { clusterState } from './requests/state';
 import { streams } from './requests/streams';
+import { support } from './requests/support';
 import { tableBackups } from './requests/table-backups';
+import { tokens } from './requests/tokens';
+import { users } from './requests/users';
 import { oldRoutes } from './routes';
 
 /** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
@@ -47,6 +54,13 @@ const requests = {
   ...services,
   ...maintenance,
   ...silences,
+  ...signIn,
+  ...support,
+  ...reports,
+  ...health,
+  ...tokens,
+  ...settings,
+  ...users,
   ...approvals,
   ...changeControl,
 };

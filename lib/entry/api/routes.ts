@@ -8,7 +8,6 @@ import { clusterRoutes } from './routes/clusters';
 import { connectionRoutes } from './routes/connections';
 import { credentialRoutes } from './routes/credentials';
 import { draftRoutes } from './routes/drafts';
-import { healthRoutes } from './routes/health';
 import { hostMaintenanceRoutes } from './routes/host-maintenance';
 import { hostRoutes } from './routes/hosts';
 import { jobOutputRoutes } from './routes/job-output';
@@ -16,21 +15,14 @@ import { logRoutes } from './routes/logs';
 import { packageRoutes } from './routes/packages';
 import { pluginRoutes } from './routes/plugins';
 import { replicaRoutes } from './routes/replicas';
-import { reportRoutes } from './routes/reports';
-import { settingRoutes } from './routes/settings';
-import { supportRoutes } from './routes/support';
 import { takeOverRoutes } from './routes/take-over';
 import { timePartitionRoutes } from './routes/time-partitions';
-import { tokenRoutes } from './routes/token';
-import { userRoutes } from './routes/users';
 import { workRoutes } from './routes/work';
 
 const unmoved: readonly ApiRoute[] = [
-  ...tokenRoutes,
   ...clusterRoutes,
   ...draftRoutes,
   ...clusterChangeRoutes,
-  ...healthRoutes,
   ...logRoutes,
   ...replicaRoutes,
   ...timePartitionRoutes,
@@ -40,11 +32,7 @@ const unmoved: readonly ApiRoute[] = [
   ...credentialRoutes,
   ...packageRoutes,
   ...connectionRoutes,
-  ...reportRoutes,
-  ...settingRoutes,
   ...hostMaintenanceRoutes,
-  ...supportRoutes,
-  ...userRoutes,
   ...jobOutputRoutes,
   ...workRoutes,
   ...auditRoutes,
