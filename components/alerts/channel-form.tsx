@@ -3,10 +3,12 @@
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { fieldsOf } from '@/components/form/fields-of';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import type { ChannelInput, ChannelRow } from '@/lib/alerts/channels/channel-schemas';
+import type { ChannelRow } from '@/lib/alerts/channels/channel-schemas';
+import { savedChannel } from '@/lib/alerts/saved';
 import { severities } from '@/lib/alerts/severity';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';
@@ -16,21 +18,23 @@ import { RoutingFields } from './routing-fields';
 import { WebhookFields } from './webhook-fields';
 import { languageNames, minSeverityNames } from './words';
 
-interface Props<T> {
+interface Props {
   row?: ChannelRow;
   clusters: Clusters;
-  submit: Action<ChannelInput, T>;
   done: () => void;
 }
 
-export function ChannelForm<T>({ row, clusters, submit, done }: Props<T>) {
+export function ChannelForm({ row, clusters, done }: Props) {
   const t = useT();
   const [draft, setDraft] = useState(draftOf(row, useLocale()));
   const set = (change: Partial<ChannelDraft>) => setDraft({ ...draft, ...change });
   const field = fieldsOf(draft, set);
+  const update = useSave('updateChannel', row && savedChannel(row));
   return (
     <ActionForm
-      send={() => submit(inputOf(draft))}
+      send={() =>
+        row ? update({ channelId: row.id, ...inputOf(draft) }) : send('createChannel', inputOf(draft))
+      }
       done={done}
       success={{ en: 'Channel saved.', zh: '渠道已保存。' }}
     >

@@ -4,13 +4,13 @@ import { Send } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import type { ChannelInput, ChannelRow, Outcome } from '@/lib/alerts/channels/channel-schemas';
+import type { ChannelRow, Outcome } from '@/lib/alerts/channels/channel-schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { ChannelAdvice } from './channel-advice';
 import { ChannelForm } from './channel-form';
@@ -23,20 +23,16 @@ interface Props {
   rows: ChannelRow[];
   clusters: Clusters;
   mayEdit: boolean;
-  create: Action<ChannelInput, string>;
-  update: Action<{ id: string; channel: ChannelInput }, void>;
-  remove: Action<{ id: string }, void>;
-  test: Action<{ id: string }, Outcome>;
 }
 
-export function ChannelsPanel({ rows, clusters, mayEdit, create, update, remove, test }: Props) {
+export function ChannelsPanel({ rows, clusters, mayEdit }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<ChannelRow | 'new'>();
   const [removing, setRemoving] = useState<ChannelRow>();
   const [tested, setTested] = useState<{ name: string; kind: ChannelRow['kind']; outcome?: Outcome }>();
   const close = () => setEditing(undefined);
   const router = useRouter();
-  const trial = useAction(test, {
+  const trial = useAction('testChannel', {
     done: (outcome) => {
       setTested((now) => now && { ...now, outcome });
       router.refresh();
@@ -50,7 +46,7 @@ export function ChannelsPanel({ rows, clusters, mayEdit, create, update, remove,
   }, [router, hasWaiting]);
   const tryOut = ({ id, name, kind }: ChannelRow) => {
     setTested({ name, kind });
-    trial.run({ id });
+    trial.run({ channelId: id });
   };
   const testing = trial.busy ? tested?.name : undefined;
   const actions = { edit: setEditing, remove: setRemoving, test: tryOut, testing };
@@ -86,19 +82,13 @@ export function ChannelsPanel({ rows, clusters, mayEdit, create, update, remove,
             : t({ en: 'Edit channel', zh: '编辑渠道' })
         }
       >
-        {editing === 'new' ? <ChannelForm clusters={clusters} submit={create} done={close} /> : null}
-        {editing && editing !== 'new' ? (
-          <ChannelForm
-            clusters={clusters}
-            row={editing}
-            submit={(channel) => update({ id: editing.id, channel })}
-            done={close}
-          />
+        {editing ? (
+          <ChannelForm clusters={clusters} row={editing === 'new' ? undefined : editing} done={close} />
         ) : null}
       </Dialog>
       <RemoveDialog
         row={removing}
-        remove={remove}
+        remove={({ id }) => send('deleteChannel', { channelId: id })}
         onClose={() => setRemoving(undefined)}
         title={{ en: 'Remove channel', zh: '删除渠道' }}
         success={{ en: 'Channel removed.', zh: '渠道已删除。' }}

@@ -3,11 +3,13 @@
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { fieldsOf } from '@/components/form/fields-of';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import type { LogPattern, PatternInput } from '@/lib/alerts/observe/logs/log-patterns';
+import { savedPattern } from '@/lib/alerts/saved';
 import { severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';
@@ -22,7 +24,6 @@ interface Props {
   /** Absent for a new pattern. */
   pattern?: LogPattern;
   clusters: ClusterNodes[];
-  save: Action<PatternInput, void>;
   done: () => void;
 }
 
@@ -37,18 +38,23 @@ const empty: Omit<PatternInput, 'id'> = {
 };
 
 /** Form for a log pattern: what to match, where, and with which severity. */
-export function LogPatternForm({ pattern, clusters, save, done }: Props) {
+export function LogPatternForm({ pattern, clusters, done }: Props) {
   const t = useT();
   const [draft, setDraft] = useState<PatternInput>(() => {
     if (!pattern) return empty;
-    const { id, name, text, isRegex, severity, enabled, clusterId, nodes } = pattern;
-    return { id, name: t(name), text, isRegex, severity, enabled, clusterId, nodes };
+    const { name, text, isRegex, severity, enabled, clusterId, nodes } = pattern;
+    return { name: t(name), text, isRegex, severity, enabled, clusterId, nodes };
   });
   const set = (change: Partial<PatternInput>) => setDraft({ ...draft, ...change });
   const cluster = clusters.find(({ id }) => id === draft.clusterId);
   const field = fieldsOf(draft, set);
+  const update = useSave('updateLogPattern', pattern && savedPattern(pattern));
   return (
-    <ActionForm send={() => save(draft)} done={done} success={{ en: 'Saved.', zh: '已保存。' }}>
+    <ActionForm
+      send={() => (pattern ? update({ patternId: pattern.id, ...draft }) : send('createLogPattern', draft))}
+      done={done}
+      success={{ en: 'Saved.', zh: '已保存。' }}
+    >
       <TextField
         label={t({ en: 'Name', zh: '名称' })}
         help={t({ en: 'Shown in the alert.', zh: '显示在告警中。' })}

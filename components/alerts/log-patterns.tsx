@@ -3,14 +3,14 @@
 import { Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
-import type { LogPattern, PatternInput } from '@/lib/alerts/observe/logs/log-patterns';
+import type { LogPattern } from '@/lib/alerts/observe/logs/log-patterns';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge } from './alert-cells';
 import { type ClusterNodes, LogPatternForm } from './log-pattern-form';
@@ -20,12 +20,10 @@ interface Props {
   patterns: LogPattern[];
   clusters: ClusterNodes[];
   mayEdit: boolean;
-  save: Action<PatternInput, void>;
-  remove: Action<{ id: string }, void>;
 }
 
 /** The patterns that new lines in node logs are matched against. */
-export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props) {
+export function LogPatterns({ patterns, clusters, mayEdit }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<LogPattern | 'new'>();
   const [removing, setRemoving] = useState<LogPattern>();
@@ -90,17 +88,12 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
       {footer}
       <Dialog open={editing !== undefined} onClose={close} title={title}>
         {editing ? (
-          <LogPatternForm
-            {...(editing !== 'new' && { pattern: editing })}
-            clusters={clusters}
-            save={save}
-            done={close}
-          />
+          <LogPatternForm {...(editing !== 'new' && { pattern: editing })} clusters={clusters} done={close} />
         ) : null}
       </Dialog>
       <RemoveDialog
         row={removing}
-        remove={remove}
+        remove={({ id }) => send('deleteLogPattern', { patternId: id })}
         title={{ en: 'Remove pattern', zh: '删除监控内容' }}
         success={{ en: 'Pattern removed.', zh: '监控内容已删除。' }}
         onClose={() => setRemoving(undefined)}

@@ -1,22 +1,19 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { CircleCheck } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useRequest } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { useAlertCounts } from '@/components/monitoring/status/use-live';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import type { IncidentView, OpenIncidents } from '@/lib/alerts/incidents/view';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { groupTitles } from '@/lib/health/groups';
 import { IncidentGroup } from './incident-group';
 import { useRules } from './rule-texts';
-
-type Acknowledge = Action<{ id: string }, void>;
 
 /** Refetch interval, in case the stream misses an event. */
 const againMs = 5000;
@@ -27,23 +24,17 @@ const natures = ['broken', 'risk', 'past'] as const;
 interface Props {
   initial: OpenIncidents;
   mayAcknowledge: boolean;
-  acknowledge: Acknowledge;
 }
 
 /** Open incidents, refetched when the event stream reports a new count. */
-export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) {
+export function OpenAlertsView({ initial, mayAcknowledge }: Props) {
   const t = useT();
   const counts = useAlertCounts();
-  const query = useQuery({
-    queryKey: ['alerts'],
-    queryFn: () => fetchJson<OpenIncidents>('/api/alerts'),
-    initialData: initial,
-    refetchInterval: againMs,
-  });
-  const { refetch, data, isError } = query;
+  const query = useRequest('listOpenIncidents', {}, { initialData: initial, refetchInterval: againMs });
+  const { refetch, data = initial, isError } = query;
   // biome-ignore lint/correctness/useExhaustiveDependencies: other counts mean other alerts
   useEffect(() => void refetch(), [counts, refetch]);
-  const { run, busy, error } = useAction(acknowledge, {
+  const { run, busy, error } = useAction('acknowledgeIncident', {
     done: () => void refetch(),
     success: { en: 'Acknowledged.', zh: '已确认。' },
   });
@@ -59,7 +50,7 @@ export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) 
       small
       className="max-md:w-full"
       blocked={busy && t({ en: 'Saving…', zh: '正在保存…' })}
-      onClick={() => run({ id })}
+      onClick={() => run({ incidentId: id })}
     >
       {t({ en: 'Acknowledge', zh: '确认' })}
     </Button>

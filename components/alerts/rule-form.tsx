@@ -2,25 +2,29 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { Rule } from '@/lib/alerts/checks/list';
+import { savedRule } from '@/lib/alerts/saved';
 import { type Severity, severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';
 import { useRules } from './rule-texts';
 
-export type SaveRule = Action<Rule, void>;
-
-export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; done: () => void }) {
+export function RuleForm({ rule, done }: { rule: Rule; done: () => void }) {
   const t = useT();
   const kinds = useRules();
-  const [draft, setDraft] = useState(rule);
+  const [draft, setDraft] = useState(savedRule(rule));
+  const save = useSave('updateAlertRule', savedRule(rule));
   const { limit, explanation, hasOwnSeverity } = kinds[rule.kind];
   const set = (change: Partial<Rule>) => setDraft({ ...draft, ...change });
   return (
-    <ActionForm send={() => save(draft)} done={done} success={{ en: 'Rule saved.', zh: '规则已保存。' }}>
+    <ActionForm
+      send={() => save({ kind: rule.kind, ...draft })}
+      done={done}
+      success={{ en: 'Rule saved.', zh: '规则已保存。' }}
+    >
       <p className="text-muted">{t(explanation)}</p>
       <CheckboxField small checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
         {t({ en: 'Enabled', zh: '启用' })}

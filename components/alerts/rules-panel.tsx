@@ -1,17 +1,16 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table } from '@/components/ui/table';
-import type { AlertKind } from '@/lib/alerts/checks/list';
 import type { RuleRow } from '@/lib/alerts/rules/rules';
 import { useT } from '@/lib/core/i18n/client';
-import { RuleForm, type SaveRule } from './rule-form';
+import { RuleForm } from './rule-form';
 import { RuleLine } from './rule-line';
 import { useRules } from './rule-texts';
 import { type ThresholdChoices, ThresholdForm } from './threshold-form';
@@ -19,16 +18,14 @@ import { type ThresholdChoices, ThresholdForm } from './threshold-form';
 interface Props extends ThresholdChoices {
   rules: RuleRow[];
   mayEdit: boolean;
-  save: SaveRule;
-  reset: Action<{ kind: AlertKind }, void>;
 }
 
-export function RulesPanel({ rules, mayEdit, save, reset, ...choices }: Props) {
+export function RulesPanel({ rules, mayEdit, ...choices }: Props) {
   const t = useT();
   const kinds = useRules();
   const [editing, setEditing] = useState<RuleRow>();
   const [limiting, setLimiting] = useState<RuleRow>();
-  const taking = useAction(reset, {
+  const taking = useAction('resetAlertRule', {
     success: { en: 'The rule was reset to its defaults.', zh: '已恢复默认值。' },
   });
   const heads = [
@@ -117,7 +114,7 @@ export function RulesPanel({ rules, mayEdit, save, reset, ...choices }: Props) {
         onClose={() => setEditing(undefined)}
         title={editing ? t(kinds[editing.kind].name) : ''}
       >
-        {editing ? <RuleForm rule={ruleOf(editing)} save={save} done={() => setEditing(undefined)} /> : null}
+        {editing ? <RuleForm rule={editing} done={() => setEditing(undefined)} /> : null}
       </Dialog>
       <Dialog
         open={limiting !== undefined}
@@ -129,12 +126,3 @@ export function RulesPanel({ rules, mayEdit, save, reset, ...choices }: Props) {
     </div>
   );
 }
-
-const ruleOf = ({ kind, enabled, severity, threshold, forS, clearS }: RuleRow) => ({
-  kind,
-  enabled,
-  severity,
-  threshold,
-  forS,
-  clearS,
-});

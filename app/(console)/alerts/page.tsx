@@ -6,7 +6,6 @@ import { openIncidents } from '@/lib/alerts/incidents/queries';
 import { can, highestRole, visibleClusters } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { acknowledgeIncidentAction } from './actions';
 
 export default async function AlertsPage() {
   const user = await pageUser('viewer', 'any');
@@ -19,7 +18,6 @@ export default async function AlertsPage() {
       <OpenAlertsView
         initial={await openIncidents(visibleClusters(user.access))}
         mayAcknowledge={hasRole(highestRole(user.access), 'operator')}
-        acknowledge={acknowledgeIncidentAction}
       />
     </QueriesProvider>
   );

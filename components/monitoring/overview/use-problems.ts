@@ -1,8 +1,8 @@
 'use client';
 
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { read } from '@/components/form/requests';
 import { useRunNudge } from '@/components/monitoring/status/use-live';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Outage } from '@/lib/monitoring/outages/types';
 import { isUnavailable } from '@/lib/monitoring/overview/rows';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
@@ -22,7 +22,7 @@ export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
   const asked = useRef(0);
   const ask = useCallback(async () => {
     const turn = ++asked.current;
-    const told = await fetchJson<Problems>(`/api/clusters/${clusterId}/problems`).catch(() => undefined);
+    const told = await read('listOutages', { clusterId }).catch(() => undefined);
     // A slow response can arrive after a newer one.
     if (told && turn === asked.current) setKnown(told);
   }, [clusterId]);

@@ -1,28 +1,26 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
-import type { DismissLostInput } from '@/lib/monitoring/streams/schemas';
 import type { PathRow } from '@/lib/monitoring/streams/view-types';
 import { dismissWord } from './words';
 
 interface Props {
   clusterId: string;
   path: PathRow;
-  dismiss: Action<DismissLostInput, void>;
   onClose: () => void;
 }
 
 /** Confirms that a lost subscription was removed on purpose. Opens on mount. */
-export function DismissLost({ clusterId, path: { node, topic }, dismiss, onClose }: Props) {
+export function DismissLost({ clusterId, path: { node, topic }, onClose }: Props) {
   const t = useT();
   const [all, setAll] = useState(false);
   const [always, setAlways] = useState(false);
-  const { run, busy, error } = useAction(dismiss, { done: onClose });
+  const { run, busy, error } = useAction('dismissLostSubscriptions', { done: onClose });
   return (
     <ConfirmDialog
       kind="primary"

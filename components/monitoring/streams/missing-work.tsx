@@ -1,21 +1,19 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-import type { DismissMissingInput } from '@/lib/monitoring/streams/schemas';
 import type { StreamsView } from '@/lib/monitoring/streams/view-types';
 import { dismissWord } from './words';
 
 interface Props {
   clusterId: string;
   row: StreamsView['missing'][number];
-  dismiss: Action<DismissMissingInput, void>;
   mayDismiss: boolean;
   onDismissed: () => void;
 }
@@ -24,13 +22,12 @@ interface Props {
 export function MissingWork({
   clusterId,
   row: { node, runId, text, scriptError },
-  dismiss,
   mayDismiss,
   onDismissed,
 }: Props) {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
-  const { run, busy, error } = useAction(dismiss, {
+  const { run, busy, error } = useAction('dismissMissingWork', {
     done: () => {
       setAsking(false);
       onDismissed();

@@ -1,11 +1,10 @@
 'use client';
 
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-import type { PathInput } from '@/lib/monitoring/streams/schemas';
 import type { PathRow } from '@/lib/monitoring/streams/view-types';
 import { StateBadge } from './paths-table';
 import StreamCharts from './stream-charts';
@@ -14,15 +13,14 @@ import { amount, stateWords } from './words';
 interface Props {
   clusterId: string;
   path: PathRow;
-  expectAgain: Action<PathInput, void>;
   mayChange: boolean;
   onChanged: () => void;
 }
 
 /** One subscription's state, whole error and history. */
-export default function PathDetails({ clusterId, path, expectAgain, mayChange, onChanged }: Props) {
+export default function PathDetails({ clusterId, path, mayChange, onChanged }: Props) {
   const t = useT();
-  const { run, busy, error } = useAction(expectAgain, { done: onChanged });
+  const { run, busy, error } = useAction('expectSubscription', { done: onChanged });
   const depth = amount(path.depth);
   const limit = amount(path.limit);
   return (

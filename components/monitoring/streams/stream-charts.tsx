@@ -1,13 +1,12 @@
 'use client';
 
 import { useMemo, useState } from 'react';
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { ChartGrid } from '@/components/monitoring/overview/chart-grid';
 import { LineChart } from '@/components/monitoring/overview/line-chart';
 import { RangePicker } from '@/components/monitoring/overview/range-picker';
 import { Pending } from '@/components/operations/configure/pending';
 import { useT } from '@/lib/core/i18n/client';
-import type { Series } from '@/lib/monitoring/status/series';
 import type { PathRow } from '@/lib/monitoring/streams/view-types';
 import { amount, depthWord, rateWord } from './words';
 
@@ -21,14 +20,8 @@ const charts = [
 export default function StreamCharts({ clusterId, path }: { clusterId: string; path?: PathRow }) {
   const t = useT();
   const [hours, setHours] = useState(1);
-  const query = new URLSearchParams({
-    hours: String(hours),
-    ...(path && { node: path.node, topic: path.topic }),
-  });
-  const address = `/api/clusters/${clusterId}/streams/history?${query}`;
-  const { data, error } = useRead<Series & { span: [number, number] }>([address], address, {
-    refetchInterval: 15_000,
-  });
+  const query = { clusterId, hours, node: path?.node, topic: path?.topic };
+  const { data, error } = useRequest('getStreamHistory', query, { refetchInterval: 15_000 });
   const lines = useMemo(
     () => charts.map(([metric]) => [{ name: '', at: data?.at ?? [], values: data?.values[metric] ?? [] }]),
     [data],

@@ -2,8 +2,7 @@
 
 import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
-import type { Action } from '@/components/form/use-action';
+import { shownError, useRequest } from '@/components/form/requests';
 import { Pending } from '@/components/operations/configure/pending';
 import { Drawer } from '@/components/ui/drawer';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -13,7 +12,6 @@ import { SearchField } from '@/components/ui/search-field';
 import { Missed, Pager } from '@/components/workspace/data/parts';
 import { ago } from '@/lib/core/format/when';
 import { useT } from '@/lib/core/i18n/client';
-import type { DismissLostInput, DismissMissingInput, PathInput } from '@/lib/monitoring/streams/schemas';
 import { type PathRow, pathStates, type StreamsView } from '@/lib/monitoring/streams/view-types';
 import { DismissLost } from './dismiss-lost';
 import { MissingWork } from './missing-work';
@@ -30,9 +28,6 @@ const PAGE = 8;
 interface Props {
   clusterId: string;
   initialFilter: string;
-  dismissLost: Action<DismissLostInput, void>;
-  dismissMissing: Action<DismissMissingInput, void>;
-  expectAgain: Action<PathInput, void>;
   mayDismiss: boolean;
 }
 
@@ -67,20 +62,13 @@ function NoPaths({ nodes, counts }: StreamsView) {
 }
 
 /** A cluster's subscriptions, engines, queues and replication, worst first. The server filters and pages them. */
-export function StreamsPage({
-  clusterId,
-  initialFilter,
-  dismissLost,
-  dismissMissing,
-  expectAgain,
-  mayDismiss,
-}: Props) {
+export function StreamsPage({ clusterId, initialFilter, mayDismiss }: Props) {
   const t = useT();
   const [{ filter, offset }, setQuery] = useState({ filter: initialFilter, offset: 0 });
   const [opened, setOpened] = useState<PathRow>();
   const [dismissed, setDismissed] = useState<PathRow>();
-  const address = `/api/clusters/${clusterId}/streams?${new URLSearchParams({ filter: filter.slice(0, 200), offset: String(offset) })}`;
-  const { data, error, refetch } = useRead<StreamsView>([address], address, {
+  const query = { clusterId, filter: filter.slice(0, 200), offset };
+  const { data, error, refetch } = useRequest('getStreams', query, {
     refetchInterval: ({ state }) => (state.data?.nodes.waiting ? 1000 : 3000),
     placeholderData: keepPreviousData,
   });
@@ -98,7 +86,6 @@ export function StreamsPage({
           key={row.node}
           clusterId={clusterId}
           row={row}
-          dismiss={dismissMissing}
           mayDismiss={mayDismiss}
           onDismissed={() => void refetch()}
         />
@@ -154,7 +141,6 @@ export function StreamsPage({
           <PathDetails
             clusterId={clusterId}
             path={shown}
-            expectAgain={expectAgain}
             mayChange={mayDismiss}
             onChanged={() => void refetch()}
           />
@@ -164,7 +150,6 @@ export function StreamsPage({
         <DismissLost
           clusterId={clusterId}
           path={dismissed}
-          dismiss={dismissLost}
           onClose={() => {
             setDismissed(undefined);
             void refetch();

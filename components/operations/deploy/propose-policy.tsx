@@ -1,7 +1,6 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import type { SavePolicy } from '@/components/table-backups/backup/policy-dialog';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
@@ -14,11 +13,10 @@ interface Props {
   clusterId: string;
   /** Absent for users who may not create policies. */
   choices: PolicyChoices | undefined;
-  save: SavePolicy;
 }
 
 /** The end of the wizard, while the cluster has no backup policy. */
-export function ProposePolicy({ clusterId, choices, save }: Props): ReactNode {
+export function ProposePolicy({ clusterId, choices }: Props): ReactNode {
   const t = useT();
   const [isOpen, setOpen] = useState(false);
   return (
@@ -49,7 +47,6 @@ export function ProposePolicy({ clusterId, choices, save }: Props): ReactNode {
         <PolicyDialog
           clusterId={clusterId}
           choices={choices}
-          save={save}
           row={undefined}
           name="daily"
           onClose={() => setOpen(false)}

@@ -4,7 +4,8 @@ import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
 import { DateField } from '@/components/form/date-field';
 import { orRequest } from '@/components/form/or-request';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { DetailList } from '@/components/ui/detail-list';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
@@ -14,6 +15,7 @@ import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
 import { useT, useZone } from '@/lib/core/i18n/client';
+import { savedBackupSettings } from '@/lib/operations/metadata-backup/saved-settings';
 import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { CopyFields } from './copy-fields';
 import { MetadataDirFields } from './metadata-dir-fields';
@@ -27,7 +29,6 @@ interface Props {
   /** Aliases of the nodes that keep metadata. */
   aliases: string[];
   mayEdit: boolean;
-  save: Action<{ clusterId: string; settings: BackupSettings }, void>;
 }
 
 /** Returns a timestamp's time of day in the user's time zone. */
@@ -43,11 +44,12 @@ function nextAt(clock: string): string {
   return at.toISOString();
 }
 
-function ScheduleForm({ clusterId, value, hosts, aliases, save }: Props): ReactNode {
+function ScheduleForm({ clusterId, value, hosts, aliases }: Props): ReactNode {
   const t = useT();
   const zone = useZone();
   const router = useRouter();
   const close = useCloseDialog();
+  const save = useSave('updateBackupSchedule', savedBackupSettings(value));
   const saving = useAction(orRequest(save), {
     done: () => {
       close();
@@ -65,18 +67,18 @@ function ScheduleForm({ clusterId, value, hosts, aliases, save }: Props): ReactN
   return (
     <Form
       className="flex flex-col gap-3"
-      onSubmit={() => {
-        const settings = {
+      onSubmit={() =>
+        saving.run({
+          clusterId,
           enabled,
           everyHours: Number(everyHours),
           startAt: clock === undefined ? value.startAt : clock && nextAt(clock),
           keep: Number(keep),
           baseDir: baseDir.trim(),
-          ...(copyTo && { copyTo }),
-          ...(metadataDirs.length > 0 && { metadataDirs }),
-        };
-        saving.run({ clusterId, settings });
-      }}
+          copyTo: copyTo ?? null,
+          metadataDirs,
+        })
+      }
     >
       <CheckboxField small checked={enabled} onChange={setEnabled}>
         {t({

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -10,14 +10,15 @@ import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
-import type { FoundPoints } from '@/lib/table-backups/policies/find-points';
+import type { ResultOf } from '@/lib/entry/api/requests';
+
+type FoundPoints = ResultOf<'findRestorePoints'>;
 
 interface Props {
   clusterId: string;
   hosts: { id: string; name: string }[];
   /** The directory to suggest. */
   usual: string;
-  find: Action<{ clusterId: string; hostId: string; directory: string }, FoundPoints>;
 }
 
 function Result({ added, known, moved, problems, more }: FoundPoints) {
@@ -61,13 +62,16 @@ function Result({ added, known, moved, problems, more }: FoundPoints) {
 }
 
 /** Adds restore points that another Deck made, or that were copied to a host by hand. */
-export function FindPoints({ clusterId, hosts, usual, find }: Props) {
+export function FindPoints({ clusterId, hosts, usual }: Props) {
   const t = useT();
   const [open, setOpen] = useState(false);
   const [hostId, setHostId] = useState(hosts[0]?.id ?? '');
   const [directory, setDirectory] = useState(usual);
   const [found, setFound] = useState<FoundPoints>();
-  const { run, busy, error } = useAction(find, { done: setFound, failed: () => setFound(undefined) });
+  const { run, busy, error } = useAction('findRestorePoints', {
+    done: setFound,
+    failed: () => setFound(undefined),
+  });
   const close = () => {
     setOpen(false);
     setFound(undefined);

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { orRequest } from '@/components/form/or-request';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { DrillButton } from '@/components/table-backups/restore/point-buttons';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -14,28 +14,25 @@ import type { PointRow } from '@/lib/table-backups/policies/point-rows';
 const DeleteDialog = lazily(() => import('./delete-point-dialog'));
 const VerifyDialog = lazily(() => import('./verify-point-dialog'));
 
-export type PinPoint = Action<
-  { clusterId: string; pointId: string; pinned: boolean; reason?: string | undefined },
-  void
->;
-
 export function PointActions({
   clusterId,
   point,
   isAdministrator,
-  pin,
 }: {
   clusterId: string;
   point: PointRow;
   isAdministrator: boolean;
-  pin: PinPoint;
 }) {
   const t = useT();
   const [deleting, setDeleting] = useState(false);
   const [verifying, setVerifying] = useState(false);
   const [reason, setReason] = useState('');
-  const pinning = useAction(orRequest(pin));
   const { id: pointId, pinned, status } = point;
+  const pinning = useAction(
+    orRequest<void, unknown>(() =>
+      send('pinRestorePoint', { clusterId, pointId, pinned: !pinned, ...(!pinned && { reason }) }),
+    ),
+  );
   return (
     <div className="flex flex-col gap-1">
       <div className="flex flex-wrap gap-1">
@@ -79,7 +76,7 @@ export function PointActions({
               })
             }
             title={t({ en: 'Deck never deletes a pinned restore point.', zh: '已锁定的恢复点不会被删除。' })}
-            onClick={() => pinning.run({ clusterId, pointId, pinned: !pinned, ...(!pinned && { reason }) })}
+            onClick={() => pinning.run()}
           >
             {t(pinned ? { en: 'Unpin', zh: '解除锁定' } : { en: 'Pin', zh: '锁定' })}
           </Button>

@@ -14,7 +14,7 @@ import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
 import type { PointRow } from '@/lib/table-backups/policies/point-rows';
 import type { KeepReason } from '@/lib/table-backups/restore-points/retention';
-import { type PinPoint, PointActions } from './point-actions';
+import { PointActions } from './point-actions';
 
 const reasons: Record<KeepReason, Text> = {
   pinned: { en: 'pinned', zh: '已锁定' },
@@ -118,10 +118,9 @@ interface Props {
   points: PointRow[];
   mayOperate: boolean;
   isAdministrator: boolean;
-  pin: PinPoint;
 }
 
-export function PointsTable({ clusterId, points, mayOperate, isAdministrator, pin }: Props): ReactNode {
+export function PointsTable({ clusterId, points, mayOperate, isAdministrator }: Props): ReactNode {
   const t = useT();
   const when = useWhen();
   const list = useShortList(points, {
@@ -162,12 +161,7 @@ export function PointsTable({ clusterId, points, mayOperate, isAdministrator, pi
                 <>
                   <Details point={point} />
                   {mayOperate ? (
-                    <PointActions
-                      clusterId={clusterId}
-                      point={point}
-                      isAdministrator={isAdministrator}
-                      pin={pin}
-                    />
+                    <PointActions clusterId={clusterId} point={point} isAdministrator={isAdministrator} />
                   ) : null}
                 </>
               }

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { orRequest } from '@/components/form/or-request';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { EmptyState, Panel } from '@/components/ui/panel';
@@ -11,7 +11,6 @@ import { useShortList } from '@/components/ui/short-list';
 import { Table } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { PolicyChoices, PolicyRow } from '@/lib/table-backups/policies/view';
-import type { SavePolicy } from './policy-dialog';
 import { PolicyLine } from './policy-line';
 
 const PolicyDialog = lazily(() => import('./policy-dialog'));
@@ -23,11 +22,9 @@ interface Props {
   /** Absent for users who may not edit policies. */
   choices: PolicyChoices | undefined;
   mayOperate: boolean;
-  save: SavePolicy;
-  remove: Action<{ clusterId: string; policyId: string }, void>;
 }
 
-export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, remove }: Props) {
+export function PoliciesPanel({ clusterId, policies, choices, mayOperate }: Props) {
   const t = useT();
   const [open, setOpen] = useState<{ dialog: 'edit' | 'backup' | 'delete'; row?: PolicyRow }>();
   const close = () => setOpen(undefined);
@@ -83,7 +80,7 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, 
       )}
       {list.footer}
       {open?.dialog === 'edit' && choices ? (
-        <PolicyDialog clusterId={clusterId} choices={choices} save={save} row={open.row} onClose={close} />
+        <PolicyDialog clusterId={clusterId} choices={choices} row={open.row} onClose={close} />
       ) : null}
       {open?.dialog === 'backup' && open.row ? (
         <BackupDialog
@@ -95,7 +92,9 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, 
       ) : null}
       <RemoveDialog
         row={open?.dialog === 'delete' ? open.row : undefined}
-        remove={({ id }) => orRequest(remove)({ clusterId, policyId: id })}
+        remove={orRequest(({ id }: { id: string }) =>
+          send('deleteBackupPolicy', { clusterId, policyId: id }),
+        )}
         title={{
           en: `Delete policy ${open?.row?.settings.name}?`,
           zh: `删除策略 ${open?.row?.settings.name}？`,

@@ -2,7 +2,8 @@
 
 import { useState } from 'react';
 import { orRequest } from '@/components/form/or-request';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { ZoneField } from '@/components/form/zone-field';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -13,10 +14,9 @@ import { typedForm } from '@/lib/core/format/offset-zone';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import type { PolicyInput } from '@/lib/table-backups/policies/policy-input';
 import type { PolicyChoices, PolicyRow } from '@/lib/table-backups/policies/view';
+import { savedPolicy } from '@/lib/table-backups/restore-points/saved-policy';
 import { ScheduleField } from './schedule-field';
 import { SelectionField } from './selection-field';
-
-export type SavePolicy = Action<{ clusterId: string; policyId?: string; policy: PolicyInput }, void>;
 
 interface Props {
   clusterId: string;
@@ -25,7 +25,6 @@ interface Props {
   /** Proposed for a new policy. */
   name?: string;
   choices: PolicyChoices;
-  save: SavePolicy;
   onClose: () => void;
 }
 
@@ -85,12 +84,17 @@ const includeSettingsLabel = {
   zh: '同时备份用户、权限和函数视图',
 };
 
-export default function PolicyDialog({ clusterId, row, name = '', choices, save, onClose }: Props) {
+export default function PolicyDialog({ clusterId, row, name = '', choices, onClose }: Props) {
   const t = useT();
   const zone = typedForm(useZone());
   const [policy, setPolicy] = useState(row?.settings ?? defaults(choices, name, zone));
   const [selection, setSelection] = useState(policy.selection.length > 0 ? policy.selection : undefined);
   const set = (change: Partial<PolicyInput>) => setPolicy((before) => ({ ...before, ...change }));
+  const update = useSave('updateBackupPolicy', row && savedPolicy(row.settings, choices.offsiteTargets));
+  const save = (input: PolicyInput) =>
+    row
+      ? update({ clusterId, policyId: row.id, ...input })
+      : send('createBackupPolicy', { clusterId, ...input });
   const { run, busy, error } = useAction(orRequest(save), {
     done: onClose,
     success: { en: 'Policy saved', zh: '策略已保存' },
@@ -102,11 +106,7 @@ export default function PolicyDialog({ clusterId, row, name = '', choices, save,
   });
   return (
     <Dialog open wide onClose={onClose} title={t(row ? editTitle : newTitle)}>
-      <Form
-        onSubmit={() =>
-          run({ clusterId, policyId: row?.id, policy: { ...policy, selection: selection ?? [] } })
-        }
-      >
+      <Form onSubmit={() => run({ ...policy, selection: selection ?? [] })}>
         <TextField
           required
           maxLength={60}

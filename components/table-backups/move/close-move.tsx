@@ -1,24 +1,18 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { Form } from '@/components/ui/form';
 import { useT } from '@/lib/core/i18n/client';
 
-export function CloseMove({
-  clusterId,
-  close,
-}: {
-  clusterId: string;
-  close: Action<{ clusterId: string }, void>;
-}) {
+export function CloseMove({ clusterId }: { clusterId: string }) {
   const t = useT();
   const [open, setOpen] = useState(false);
   const onClose = () => setOpen(false);
-  const { run, busy, error } = useAction(close, { done: onClose });
+  const { run, busy, error } = useAction('closeServerMove', { done: onClose });
   const verb = t({ en: 'Close the move', zh: '关闭迁移' });
   return (
     <>

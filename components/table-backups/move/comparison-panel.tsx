@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -74,12 +74,11 @@ function Result({
 interface Props {
   clusterId: string;
   progress: MoveProgress;
-  compare: Action<{ clusterId: string }, void>;
 }
 
-export function ComparisonPanel({ clusterId, progress: { comparison, restore, keptUsers }, compare }: Props) {
+export function ComparisonPanel({ clusterId, progress: { comparison, restore, keptUsers } }: Props) {
   const t = useT();
-  const { run, busy, error } = useAction(compare);
+  const { run, busy, error } = useAction('compareServerMove');
   return (
     <Panel
       title={t({ en: '3. Compare both sides', zh: '3. 比对两端' })}

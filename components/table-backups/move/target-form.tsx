@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
@@ -10,21 +10,19 @@ import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { MoveTarget } from '@/lib/table-backups/move/view';
-import type { MoveInput } from '@/lib/table-backups/policies/set-up-move';
 
 interface Props {
   clusterId: string;
   targets: MoveTarget[];
   directory: string;
   mayDeploy: boolean;
-  setUp: Action<MoveInput, void>;
 }
 
-export function TargetForm({ clusterId, targets, directory: suggested, mayDeploy, setUp }: Props) {
+export function TargetForm({ clusterId, targets, directory: suggested, mayDeploy }: Props) {
   const t = useT();
   const [targetClusterId, setTarget] = useState('');
   const [directory, setDirectory] = useState(suggested);
-  const { run, busy, error } = useAction(setUp);
+  const { run, busy, error } = useAction('setUpServerMove');
   const deploy = mayDeploy ? (
     <Link className={buttonClass()} href="/clusters/new">
       {t({ en: 'Deploy a cluster', zh: '部署集群' })}

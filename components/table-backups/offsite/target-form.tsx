@@ -2,7 +2,8 @@
 
 import { useState } from 'react';
 import { fieldsOf } from '@/components/form/fields-of';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
@@ -11,23 +12,22 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { newAgeKey } from '@/lib/table-backups/offsite-storage/age-key';
-import type { TargetInput, TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
+import { savedTarget } from '@/lib/table-backups/offsite-storage/saved-target';
+import type { TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
 import { ClusterFields } from './cluster-fields';
 import { type Encryption, EncryptionFields } from './encryption-fields';
 import { blankLocation, LocationFields } from './location-fields';
 
-export interface TargetActions {
+export interface TargetChoices {
   hosts: { id: string; name: string }[];
   clusters: { id: string; name: string }[];
-  save: Action<TargetInput, string>;
-  test: Action<TargetInput, Text[]>;
 }
 
 /** These providers want the bucket in the host name. */
 const HOSTED = /\.(aliyuncs|myqcloud|myhuaweicloud|amazonaws|i?volces)\.com\b/i;
 
 /** A new target starts with no cluster, so that the administrator names them. */
-function initialClusters(row: TargetRow | undefined, clusters: TargetActions['clusters']): string[] | null {
+function initialClusters(row: TargetRow | undefined, clusters: TargetChoices['clusters']): string[] | null {
   if (row) return row.clusterIds?.filter((id) => clusters.some((each) => each.id === id)) ?? null;
   return [];
 }
@@ -42,10 +42,8 @@ export function TargetForm({
   row,
   hosts,
   clusters,
-  save,
-  test,
   done,
-}: TargetActions & { row?: TargetRow; done: () => void }) {
+}: TargetChoices & { row?: TargetRow; done: () => void }) {
   const t = useT();
   const [draft, setDraft] = useState({
     ...blankLocation,
@@ -59,8 +57,7 @@ export function TargetForm({
   /** The warnings of a test that has passed. */
   const [notes, setNotes] = useState<Text[]>();
   const { name, secretKey, rateLimit, ...location } = draft;
-  const input: TargetInput = {
-    id: row?.id,
+  const input = {
     name: name || '?',
     secretKey,
     clusterIds,
@@ -68,11 +65,18 @@ export function TargetForm({
     rateLimit: rateLimit ? Number(rateLimit) : null,
     ...(encryption.mode !== 'saved' && { encryptionKey: encryption.mode === 'off' ? null : encryption.key }),
   };
+  const update = useSave('updateOffsiteTarget', row && savedTarget(row));
+  const save = (target: typeof input) =>
+    row
+      ? update({ targetId: row.id, ...target })
+      : send('createOffsiteTarget', { encryptionKey: null, ...target });
+  const test = (target: typeof input) =>
+    row ? send('testOffsiteTarget', { targetId: row.id, ...target }) : send('testNewOffsiteTarget', target);
   const saving = useAction(save, { done, success: { en: 'Target saved.', zh: '目标已保存。' } });
-  const testing = useAction(test, { done: setNotes });
+  const testing = useAction(test, { done: ({ warnings }) => setNotes(warnings) });
   // Saving tests first, and stops if there is anything to read.
   const checking = useAction(test, {
-    done: (found) => (found.length > 0 ? setNotes(found) : saving.run(input)),
+    done: ({ warnings }) => (warnings.length > 0 ? setNotes(warnings) : saving.run(input)),
   });
   const failure = testing.error ?? checking.error;
   const reset = () => {

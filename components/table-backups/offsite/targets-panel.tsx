@@ -3,7 +3,7 @@
 import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -15,12 +15,10 @@ import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { ScanResult } from '@/lib/table-backups/offsite-storage/copies';
 import type { TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
-import { type TargetActions, TargetForm } from './target-form';
+import { type TargetChoices, TargetForm } from './target-form';
 
-interface Props extends TargetActions {
+interface Props extends TargetChoices {
   rows: TargetRow[];
-  scan: Action<{ id: string }, ScanResult>;
-  remove: Action<{ id: string }, void>;
 }
 
 const heads = [
@@ -31,20 +29,20 @@ const heads = [
 ];
 const addLabel = { en: 'Add target', zh: '添加目标' };
 
-export function TargetsPanel({ rows, scan, remove, ...actions }: Props) {
+export function TargetsPanel({ rows, ...choices }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<{ row?: TargetRow }>();
   const [removing, setRemoving] = useState<TargetRow>();
   const [scanned, setScanned] = useState<{ row: TargetRow; result?: ScanResult }>();
-  const scanning = useAction(scan, { done: (result) => setScanned((now) => now && { ...now, result }) });
+  const scanning = useAction('scanOffsiteTarget', {
+    done: (result) => setScanned((now) => now && { ...now, result }),
+  });
   const startScan = (row: TargetRow) => {
     setScanned({ row });
-    scanning.run({ id: row.id });
+    scanning.run({ targetId: row.id });
   };
-  const usersOf = ({ clusterIds }: TargetRow) =>
-    clusterIds
-      ? actions.clusters.flatMap(({ id, name }) => (clusterIds.includes(id) ? [name] : [])).join(', ') || '–'
-      : t({ en: 'All clusters', zh: '所有集群' });
+  const usersOf = ({ clusterNames }: TargetRow) =>
+    clusterNames ? clusterNames.join(', ') || '–' : t({ en: 'All clusters', zh: '所有集群' });
   const { shown, search, footer } = useShortList(rows, {
     search: {
       label: t({ en: 'Search targets', zh: '搜索目标' }),
@@ -133,11 +131,11 @@ export function TargetsPanel({ rows, scan, remove, ...actions }: Props) {
         onClose={close}
         title={t(editing?.row ? { en: 'Edit target', zh: '编辑目标' } : addLabel)}
       >
-        {editing ? <TargetForm {...actions} row={editing.row} done={close} /> : null}
+        {editing ? <TargetForm {...choices} row={editing.row} done={close} /> : null}
       </Dialog>
       <RemoveDialog
         row={removing}
-        remove={remove}
+        remove={({ id }) => send('deleteOffsiteTarget', { targetId: id })}
         onClose={() => setRemoving(undefined)}
         title={{ en: 'Remove target', zh: '删除目标' }}
         success={{ en: 'Target removed.', zh: '目标已删除。' }}

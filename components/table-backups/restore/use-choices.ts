@@ -1,9 +1,8 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { shownError } from '@/components/form/requests';
+import { read, shownError } from '@/components/form/requests';
 import type { ShownError } from '@/components/ui/error-notice';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
 
 export interface PointDialogProps {
@@ -15,8 +14,7 @@ export interface PointDialogProps {
 export function useChoices({ clusterId, pointId }: PointDialogProps) {
   const [state, setState] = useState<{ choices?: RestoreChoices; error?: ShownError }>({});
   useEffect(() => {
-    const address = `/api/clusters/${clusterId}/restore-choices?${new URLSearchParams({ pointId })}`;
-    fetchJson<RestoreChoices>(address).then(
+    read('getRestoreChoices', { clusterId, pointId }).then(
       (choices) => setState({ choices }),
       (error: unknown) => setState({ error: shownError(error) }),
     );

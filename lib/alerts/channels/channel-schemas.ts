@@ -111,17 +111,21 @@ export interface ChannelHealth {
 }
 
 /** A channel without its secrets. */
-export type ChannelRow = ChannelHealth & {
+export type ChannelSettings = {
   id: string;
   name: string;
   enabled: boolean;
   severity: string;
   language: string;
   routing: Routing;
+  /** The names of `routing.clusters`. */
+  clusterNames: string[] | null;
 } & (
-    | { kind: 'webhook'; config: WebhookConfig }
-    | { kind: 'email'; config: EmailConfig; hasPassword: boolean }
-  );
+  | { kind: 'webhook'; config: WebhookConfig }
+  | { kind: 'email'; config: EmailConfig; hasPassword: boolean }
+);
+
+export type ChannelRow = ChannelSettings & ChannelHealth;
 
 /** The result of sending one message. */
 export interface Outcome {

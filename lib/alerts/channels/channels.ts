@@ -1,15 +1,23 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
+import { differences } from '@/lib/core/differences';
 import { AppError } from '@/lib/core/errors';
 import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
-import { db } from '@/lib/platform/db/client';
+import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { seal } from '@/lib/platform/secrets/seal';
 import { retryNow } from '../delivery/queue';
+import { savedChannel } from '../saved';
 import { canMention, mentionHelp } from '../transports/mentions';
 import { channelHealth, testsKey } from './channel-health';
-import { ChannelInput, type ChannelRow, EmailConfig, WebhookConfig } from './channel-schemas';
+import {
+  ChannelInput,
+  type ChannelRow,
+  type ChannelSettings,
+  EmailConfig,
+  WebhookConfig,
+} from './channel-schemas';
 import { type ChannelSecrets, openSecrets, sealContext } from './channel-secrets';
 import { holdChannels } from './held-channels';
 
@@ -62,8 +70,39 @@ function checkedRouting(input: ChannelInput): Routing {
   });
 }
 
+async function settingsOf(row: AlertChannel, client: Tx = db()): Promise<ChannelSettings> {
+  const { id, name, enabled, severity, language } = row;
+  const routing = routingOf(row);
+  const clusters = await client.cluster.findMany({
+    where: { id: { in: routing.clusters ?? [] } },
+    select: { id: true, name: true },
+  });
+  const nameOf = (clusterId: string): string =>
+    clusters.find((each) => each.id === clusterId)?.name ?? clusterId;
+  const common = {
+    id,
+    name,
+    enabled,
+    severity,
+    language,
+    routing,
+    clusterNames: routing.clusters?.map(nameOf) ?? null,
+  };
+  return row.kind === 'email'
+    ? {
+        ...common,
+        kind: 'email',
+        config: EmailConfig.parse(row.config),
+        hasPassword: row.secretSealed !== null,
+      }
+    : { ...common, kind: 'webhook', config: WebhookConfig.parse(row.config) };
+}
+
 /** Mobile numbers stay out of the audit log. */
-const audited = (routing: Routing) => ({ ...routing, mentions: routing.mentions.length });
+async function audited(tx: Tx, row: AlertChannel): Promise<object> {
+  const saved = savedChannel(await settingsOf(row, tx));
+  return { ...saved, mentions: saved.mentions.length };
+}
 
 function columns(id: string, input: ChannelInput, before: ChannelSecrets) {
   const { name, kind, enabled, severity, language } = input;
@@ -80,14 +119,12 @@ export async function createChannel(raw: ChannelInput, actor: Actor): Promise<st
   await refuseTakenName(input.name);
   const id = randomUUID();
   const data = columns(id, input, {});
-  const { kind, severity, language, config } = data;
   await db().$transaction(async (tx) => {
-    await tx.alertChannel.create({ data: { id, ...data } });
-    const details = { kind, severity, language, config, routing: audited(data.routing) };
+    const row = await tx.alertChannel.create({ data: { id, ...data } });
     await writeAudit(tx, actor, {
       ...about('alert-channel', id, input.name),
       action: 'alert-channel.create',
-      details,
+      change: { before: null, after: await audited(tx, row) },
     });
   });
   await holdChannels();
@@ -138,28 +175,37 @@ export async function updateChannel(id: string, raw: ChannelInput, actor: Actor)
   refuseMovedKey(input, before);
   await refuseTakenName(input.name, id);
   const routing = input.routing ?? routingOf(before);
-  const data = columns(id, { ...input, routing }, before.kind === input.kind ? openSecrets(before) : {});
-  const { kind, enabled, severity, language, config } = data;
+  const secrets = before.kind === input.kind ? openSecrets(before) : {};
+  const data = columns(id, { ...input, routing }, secrets);
+  // The audit entry names these, but does not show their values.
+  const hidden = differences(
+    { ...secrets, mentions: routingOf(before).mentions },
+    { ...secretsOf(input, secrets), mentions: data.routing.mentions },
+  );
   await db().$transaction(async (tx) => {
-    await tx.alertChannel.update({ where: { id }, data });
-    const details = { kind, enabled, severity, language, config, routing: audited(data.routing) };
+    const row = await tx.alertChannel.update({ where: { id }, data });
     await writeAudit(tx, actor, {
       ...about('alert-channel', id, input.name),
       action: 'alert-channel.update',
-      details,
+      details: { changed: hidden.flatMap(({ field }) => field) },
+      change: { before: await audited(tx, before), after: await audited(tx, row) },
     });
   });
   await holdChannels();
-  if (enabled) await retryNow(id);
+  if (input.enabled) await retryNow(id);
 }
 
 /** Removes a channel and its queued messages. */
 export async function deleteChannel(id: string, actor: Actor): Promise<void> {
-  const { name } = await channelById(id);
+  const before = await channelById(id);
   await db().$transaction(async (tx) => {
     await tx.alertChannel.delete({ where: { id } });
     await tx.setting.deleteMany({ where: { key: testsKey(id) } });
-    await writeAudit(tx, actor, { ...about('alert-channel', id, name), action: 'alert-channel.delete' });
+    await writeAudit(tx, actor, {
+      ...about('alert-channel', id, before.name),
+      action: 'alert-channel.delete',
+      change: { before: await audited(tx, before), after: null },
+    });
   });
   await holdChannels();
 }
@@ -175,19 +221,6 @@ export async function channelById(id: string): Promise<AlertChannel> {
 export async function listChannels(): Promise<ChannelRow[]> {
   const rows = await db().alertChannel.findMany({ orderBy: { name: 'asc' } });
   return Promise.all(
-    rows.map(
-      async (row): Promise<ChannelRow> => ({
-        id: row.id,
-        name: row.name,
-        enabled: row.enabled,
-        severity: row.severity,
-        language: row.language,
-        routing: routingOf(row),
-        ...(await channelHealth(row.id)),
-        ...(row.kind === 'email'
-          ? { kind: 'email', config: EmailConfig.parse(row.config), hasPassword: row.secretSealed !== null }
-          : { kind: 'webhook', config: WebhookConfig.parse(row.config) }),
-      }),
-    ),
+    rows.map(async (row) => ({ ...(await settingsOf(row)), ...(await channelHealth(row.id)) })),
   );
 }

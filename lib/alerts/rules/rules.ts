@@ -1,12 +1,14 @@
 import 'server-only';
 import { z } from 'zod';
+import { notVisible } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { QueueLimits } from '@/lib/monitoring/streams/rows';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
-import { db } from '@/lib/platform/db/client';
+import { db, type Tx } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { type AlertKind, alertKinds, checks, type Rule, standardRule } from '../checks/list';
+import { savedRule } from '../saved';
 import { severities } from '../severity';
 
 const seconds = z.number().int().min(0).max(86_400);
@@ -29,8 +31,8 @@ export interface RuleRow extends Rule {
 }
 
 /** Returns all rules, in the order of their kinds. */
-export async function listRules(): Promise<RuleRow[]> {
-  const rows = new Map((await db().alertRule.findMany()).map((row) => [row.kind, row]));
+export async function listRules(client: Tx = db()): Promise<RuleRow[]> {
+  const rows = new Map((await client.alertRule.findMany()).map((row) => [row.kind, row]));
   return alertKinds.map((kind): RuleRow => {
     const row = rows.get(kind);
     if (!row) return { ...standardRule(kind), isStandard: true };
@@ -41,8 +43,15 @@ export async function listRules(): Promise<RuleRow[]> {
   });
 }
 
+/** Throws NOT-FOUND. */
+export async function ruleOf(kind: string, client?: Tx): Promise<RuleRow> {
+  const rule = (await listRules(client)).find((each) => each.kind === kind);
+  if (!rule) throw notVisible();
+  return rule;
+}
+
 /** Returns the current rules. Cheap enough to call for every evaluation. */
-export const currentRules: () => Promise<Rule[]> = sharedValue('alert-rules', listRules);
+export const currentRules: () => Promise<Rule[]> = sharedValue('alert-rules', () => listRules());
 
 const thresholds = sharedValue('alert-thresholds', async () =>
   groupBy(await db().clusterThreshold.findMany(), ({ clusterId }) => clusterId),
@@ -84,14 +93,16 @@ export function checkLimit({ kind, threshold }: Pick<Rule, 'kind' | 'threshold'>
 /** Saves a rule. Throws ALERT-LIMIT if the limit is out of range. */
 export async function saveRule(rule: Rule, actor: Actor): Promise<void> {
   checkLimit(rule);
-  const { kind, ...values } = rule;
+  const { kind } = rule;
+  const values = savedRule(rule);
   const data = { ...values, updatedBy: actor.userName };
   await db().$transaction(async (tx) => {
+    const before = savedRule(await ruleOf(kind, tx));
     await tx.alertRule.upsert({ where: { kind }, create: { kind, ...data }, update: data });
     await writeAudit(tx, actor, {
       ...about('alert-rule', kind, kind),
       action: 'alert-rule.update',
-      details: values,
+      change: { before, after: values },
     });
   });
 }
@@ -99,7 +110,12 @@ export async function saveRule(rule: Rule, actor: Actor): Promise<void> {
 /** Resets a rule to its defaults. */
 export async function resetRule(kind: AlertKind, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
+    const before = savedRule(await ruleOf(kind, tx));
     await tx.alertRule.deleteMany({ where: { kind } });
-    await writeAudit(tx, actor, { ...about('alert-rule', kind, kind), action: 'alert-rule.reset' });
+    await writeAudit(tx, actor, {
+      ...about('alert-rule', kind, kind),
+      action: 'alert-rule.reset',
+      change: { before, after: savedRule(standardRule(kind)) },
+    });
   });
 }

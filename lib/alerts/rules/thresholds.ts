@@ -4,6 +4,7 @@ import { type Access, notVisible, visibleClusters } from '@/lib/core/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type AlertKind, alertKinds } from '../checks/list';
+import { savedThreshold } from '../saved';
 import { checkLimit } from './rules';
 
 export const ThresholdInput = z.object({
@@ -12,7 +13,7 @@ export const ThresholdInput = z.object({
   /** Null returns the cluster to the rule's limit. */
   threshold: z.number().nullable(),
 });
-export type ThresholdInput = z.infer<typeof ThresholdInput>;
+type ThresholdInput = z.infer<typeof ThresholdInput>;
 
 export interface ThresholdRow {
   cluster: { id: string; name: string };
@@ -38,12 +39,14 @@ export async function saveThreshold(
   await db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUnique({ where: { id: clusterId }, select: { name: true } });
     if (!cluster) throw notVisible();
+    const before = savedThreshold(await tx.clusterThreshold.findFirst({ where: { clusterId, kind } }));
     await tx.clusterThreshold.deleteMany({ where: { clusterId, kind } });
     if (threshold !== null) await tx.clusterThreshold.create({ data: { clusterId, kind, threshold } });
     await writeAudit(tx, actor, {
       ...about('cluster', clusterId, cluster.name),
       action: 'alert-rule.cluster-limit',
-      details: { rule: kind, threshold },
+      details: { rule: kind },
+      change: { before, after: { threshold } },
     });
   });
 }

@@ -93,7 +93,7 @@ export async function dismissMissingWork(clusterId: string, alias: string, actor
     await writeAudit(tx, actor, {
       action: 'cluster.dismiss-work',
       ...about('cluster', clusterId, row.cluster.name),
-      details: { aliases: [alias], note: missing.map(({ name }) => name).join(', ') },
+      details: { aliases: [alias], work: missing.map(({ name }) => name).join(', ') },
     });
   });
 }

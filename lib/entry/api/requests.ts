@@ -7,13 +7,23 @@ import { backupPolicies } from './requests/backup-policies';
 import { backups } from './requests/backups';
 import { changeControl } from './requests/change-control';
 import { channels } from './requests/channels';
+import { clusters } from './requests/clusters';
 import { config } from './requests/config';
 import { configRepair } from './requests/config-repair';
+import { connections } from './requests/connections';
+import { credentials } from './requests/credentials';
+import { data } from './requests/data';
+import { drafts } from './requests/drafts';
 import { health } from './requests/health';
+import { hostChecks } from './requests/host-checks';
+import { hostMaintenanceRequests } from './requests/host-maintenance';
+import { hosts } from './requests/hosts';
 import { maintenance } from './requests/maintenance';
 import { offsiteCopies } from './requests/offsite-copies';
 import { offsiteTargets } from './requests/offsite-targets';
 import { operationRoutes, operations } from './requests/operations';
+import { packages } from './requests/packages';
+import { plugins } from './requests/plugins';
 import { query } from './requests/query';
 import { reports } from './requests/reports';
 import { runControl } from './requests/run-control';
@@ -23,16 +33,25 @@ import { services } from './requests/services';
 import { settings } from './requests/settings';
 import { signIn } from './requests/sign-in';
 import { silences } from './requests/silences';
+import { specs } from './requests/specs';
 import { clusterState } from './requests/state';
 import { streams } from './requests/streams';
 import { support } from './requests/support';
 import { tableBackups } from './requests/table-backups';
+import { takeOverRequests } from './requests/take-over';
+import { timePartitions } from './requests/time-partitions';
 import { tokens } from './requests/tokens';
 import { users } from './requests/users';
+import { work } from './requests/work';
+import { workload } from './requests/workload';
 import { oldRoutes } from './routes';
 
 /** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
 const requests = {
+  ...timePartitions,
+  ...data,
+  ...workload,
+  ...work,
   ...streams,
   ...serverMove,
   ...offsiteTargets,
@@ -54,6 +73,17 @@ const requests = {
   ...services,
   ...maintenance,
   ...silences,
+  ...hosts,
+  ...hostChecks,
+  ...credentials,
+  ...connections,
+  ...hostMaintenanceRequests,
+  ...packages,
+  ...plugins,
+  ...takeOverRequests,
+  ...drafts,
+  ...specs,
+  ...clusters,
   ...signIn,
   ...support,
   ...reports,

@@ -3,40 +3,9 @@ import { webStream } from '@/lib/core/http/web-stream';
 import type { AnyRequest, Context } from './request';
 import type { ApiRoute } from './route';
 import { auditRoutes } from './routes/audit';
-import { clusterChangeRoutes } from './routes/cluster-changes';
-import { clusterRoutes } from './routes/clusters';
-import { connectionRoutes } from './routes/connections';
-import { credentialRoutes } from './routes/credentials';
-import { draftRoutes } from './routes/drafts';
-import { hostMaintenanceRoutes } from './routes/host-maintenance';
-import { hostRoutes } from './routes/hosts';
-import { jobOutputRoutes } from './routes/job-output';
 import { logRoutes } from './routes/logs';
-import { packageRoutes } from './routes/packages';
-import { pluginRoutes } from './routes/plugins';
-import { replicaRoutes } from './routes/replicas';
-import { takeOverRoutes } from './routes/take-over';
-import { timePartitionRoutes } from './routes/time-partitions';
-import { workRoutes } from './routes/work';
 
-const unmoved: readonly ApiRoute[] = [
-  ...clusterRoutes,
-  ...draftRoutes,
-  ...clusterChangeRoutes,
-  ...logRoutes,
-  ...replicaRoutes,
-  ...timePartitionRoutes,
-  ...pluginRoutes,
-  ...takeOverRoutes,
-  ...hostRoutes,
-  ...credentialRoutes,
-  ...packageRoutes,
-  ...connectionRoutes,
-  ...hostMaintenanceRoutes,
-  ...jobOutputRoutes,
-  ...workRoutes,
-  ...auditRoutes,
-];
+const unmoved: readonly ApiRoute[] = [...logRoutes, ...auditRoutes];
 
 /** The routes that have no definition in `requests` yet. */
 export const oldRoutes = unmoved.map(

@@ -9,7 +9,7 @@ import type { DismissLostInput, DismissMissingInput, PathInput } from './schemas
 import { remember, saveStreams, streamsOf, writeNodes } from './store';
 
 const MAX_OPTIONAL = 10_000;
-const MAX_NOTE = 2000;
+const MAX_TOPICS_LENGTH = 2000;
 
 /** Forgets lost subscriptions. Does nothing if they have come back or were dismissed before. Throws NOT-FOUND. */
 export async function dismissLost(
@@ -31,7 +31,11 @@ export async function dismissLost(
     await writeAudit(tx, actor, {
       action: 'cluster.dismiss-work',
       ...about('cluster', clusterId, name),
-      details: { aliases: [alias], note: [...topics].join(', ').slice(0, MAX_NOTE), always },
+      details: {
+        aliases: [alias],
+        subscriptions: [...topics].join(', ').slice(0, MAX_TOPICS_LENGTH),
+        always,
+      },
     });
   });
   remember(node, change());
@@ -48,7 +52,7 @@ export async function expectAgain({ clusterId, node: alias, topic }: PathInput, 
     await writeAudit(tx, actor, {
       action: 'cluster.expect-work',
       ...about('cluster', clusterId, name),
-      details: { aliases: [alias], note: topic },
+      details: { aliases: [alias], subscriptions: topic },
     });
   });
   remember(node, { optional });

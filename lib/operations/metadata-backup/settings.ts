@@ -4,6 +4,7 @@ import { latestCredible } from '@/lib/core/clock';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type SettingKey, writeSetting } from '@/lib/platform/db/write-setting';
+import { savedBackupSettings } from './saved-settings';
 import { BackupSettings } from './schemas';
 import { unfinishedRestore } from './unfinished-restore';
 
@@ -17,6 +18,14 @@ export async function backupSettings(clusterId: string, client: Tx = db()): Prom
   return parsed.success ? parsed.data : BackupSettings.parse({});
 }
 
+/** Returns the settings as people read them, with the address of the host that receives copies. */
+export async function shownBackupSettings(tx: Tx, settings: BackupSettings): Promise<object> {
+  const { copyTo } = settings;
+  const host =
+    copyTo && (await tx.host.findUnique({ where: { id: copyTo.hostId }, select: { address: true } }));
+  return { ...savedBackupSettings(settings), ...(host && { copyTo: { ...host, ...copyTo } }) };
+}
+
 /** Stores the backup settings of a cluster with an audit row. Users' changes come through change control first. */
 export async function storeBackupSettings(
   tx: Tx,
@@ -26,11 +35,12 @@ export async function storeBackupSettings(
 ): Promise<void> {
   const key = keyOf(clusterId);
   const cluster = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
+  const before = await shownBackupSettings(tx, await backupSettings(clusterId, tx));
   await writeSetting(tx, key, value, actor.userName);
   await writeAudit(tx, actor, {
     action: 'setting.backups',
     ...about('cluster', clusterId, cluster.name),
-    details: value,
+    change: { before, after: await shownBackupSettings(tx, value) },
   });
 }
 

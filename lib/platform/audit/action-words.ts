@@ -192,6 +192,8 @@ export const sentences = {
   },
   'cluster.launch-commands': { en: 'Set start and stop commands for {name}', zh: '设置 {name} 的启停命令' },
   'host.delete': { en: 'Remove host {name}', zh: '移除主机 {name}' },
+  'host.fix': { en: 'Apply a fix for {name}', zh: '一键处理 {name} 的问题' },
+  'host.maintenance': { en: 'Enter or leave maintenance on {name}', zh: '让 {name} 进入或退出维护' },
   'host.fix.create-backup-dir': {
     en: 'Create the backup directory on {name}',
     zh: '在 {name} 上创建备份目录',

@@ -99,6 +99,7 @@ const words: Record<string, Text> = {
   impact: { en: 'Impact', zh: '影响' },
   includeSettings: { en: 'Users and permissions', zh: '用户和权限' },
   installDir: { en: 'Directory', zh: '安装目录' },
+  invalid: { en: 'Invalid fields', zh: '无效的字段' },
   isAdmin: { en: 'Administrator', zh: '管理员' },
   isRegex: { en: 'Regular expression', zh: '正则表达式' },
   issuer: { en: 'Issuer', zh: 'Issuer 地址' },
@@ -235,14 +236,26 @@ export function ownWord(action: string, key: string, value: unknown): unknown {
 
 /** Returns the label of a detail. An unknown key is split into words. */
 export function detailWords(key: string): Text {
-  const known = words[key];
-  if (known) return known;
+  if (Object.hasOwn(words, key)) return fieldWords(key);
   const spelt = key.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   const text = spelt.charAt(0).toUpperCase() + spelt.slice(1);
   return { en: text, zh: text };
 }
 
-const isText = (value: object): value is Text => 'en' in value && 'zh' in value;
+/** Objects whose keys are names, which may equal one of Deck's words. */
+const byName = new Set(['clusters', 'configuration', 'accounts', 'permissions']);
+
+/** Returns the label of a field inside a value. An unknown key may be a user's own name, so it stays as it is. */
+function fieldWords(key: string, parent = ''): Text {
+  return (!byName.has(parent) && Object.hasOwn(words, key) && words[key]) || { en: key, zh: key };
+}
+
+/** Returns the label of the field of a difference. */
+export const pathWords = (field: string[], locale: Locale): string =>
+  field.map((key, at) => fieldWords(key, field[at - 1])[locale]).join(' › ');
+
+const isText = (value: Partial<Text>): value is Text =>
+  typeof value.en === 'string' && typeof value.zh === 'string';
 
 /** Returns the labels of the changed fields. */
 export const changedWords = (names: unknown[], locale: Locale): string =>
@@ -259,7 +272,7 @@ function joinWords(parts: string[], locale: Locale): string {
 }
 
 /** Formats a detail's value: lists with commas, object fields with their names. Empty values are left out. */
-export function valueWords(value: unknown, locale: Locale): string {
+export function valueWords(value: unknown, locale: Locale, parent?: string): string {
   if (value === null || value === undefined) return '';
   if (typeof value === 'boolean') {
     const [yes, no] = locale === 'zh' ? ['是', '否'] : ['yes', 'no'];
@@ -271,7 +284,7 @@ export function valueWords(value: unknown, locale: Locale): string {
   if (isText(value)) return pick(value, locale);
   const colon = locale === 'zh' ? '：' : ': ';
   const pairs = Object.entries(value)
-    .map(([key, item]) => [detailWords(key)[locale], valueWords(item, locale)])
+    .map(([key, item]) => [fieldWords(key, parent)[locale], valueWords(item, locale, key)])
     .filter(([, text]) => text !== '')
     .map((pair) => pair.join(colon));
   return joinWords(pairs, locale);

@@ -49,4 +49,6 @@ export interface TargetRow {
   rateLimit: number | null;
   /** Null means all clusters. */
   clusterIds: string[] | null;
+  /** Those of them that still exist. */
+  clusterNames: string[] | null;
 }

@@ -20,14 +20,9 @@ export async function requireUnused(tx: Tx, targetId: string, except: string[]):
     });
 }
 
-/** Returns the names of the clusters that a target is limited to. Throws OFFSITE-CLUSTERS and OFFSITE-IN-USE. */
-export async function checkClusters(tx: Tx, targetId: string, clusterIds: string[]): Promise<string[]> {
-  const clusters = await tx.cluster.findMany({
-    where: { id: { in: clusterIds } },
-    select: { name: true },
-    orderBy: { name: 'asc' },
-  });
-  if (clusters.length === 0)
+/** Checks the clusters that a target is limited to. Throws OFFSITE-CLUSTERS and OFFSITE-IN-USE. */
+export async function checkClusters(tx: Tx, targetId: string, clusterIds: string[]): Promise<void> {
+  if ((await tx.cluster.count({ where: { id: { in: clusterIds } } })) === 0)
     throw new AppError('OFFSITE-CLUSTERS', {
       en: 'No cluster could use this target.',
       zh: '没有任何集群可以使用该目标。',
@@ -37,7 +32,6 @@ export async function checkClusters(tx: Tx, targetId: string, clusterIds: string
       },
     });
   await requireUnused(tx, targetId, clusterIds);
-  return clusters.map(({ name }) => name);
 }
 
 /** A target's location and key decide who can read its copies. Throws OFFSITE-CONTROLLED if a cluster that uses it needs approval. */

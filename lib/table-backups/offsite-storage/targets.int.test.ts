@@ -150,7 +150,13 @@ test('under approval, a target keeps its encryption key, and its host even if an
   await savePolicy({ clusterId: scene.clusterId }, policyInput({ offsiteTargetId: id }), scene.ada);
   await save({ encryptionKey: key(1), rateLimit: 5 });
   expect.soft(await db().auditEntry.findFirst({ orderBy: { id: 'desc' } })).toMatchObject({
-    details: { encrypted: true, keyChanged: true, rateLimit: 5 },
+    details: {
+      keyChanged: true,
+      changes: [
+        { field: ['encrypted'], before: false, after: true },
+        { field: ['rateLimit'], before: null, after: 5 },
+      ],
+    },
   });
   await setRules({ approval: true });
   const { address, credentialId } = await db().host.findFirstOrThrow();

@@ -9,6 +9,7 @@ import { seal, unseal } from '@/lib/platform/secrets/seal';
 import { formatAgeKey, parseAgeKey } from './age-key';
 import { checkLocation } from './check-location';
 import { hasCode } from './errors';
+import { savedTarget } from './saved-target';
 import { Location, type S3Location, type TargetInput, type TargetRow } from './schemas';
 import { checkClusters, requireUncontrolled, requireUnused } from './target-clusters';
 
@@ -124,16 +125,20 @@ export async function targetOf(input: TargetInput): Promise<StorageTarget> {
 }
 
 /** Returns a location in one line. */
-export async function addressOf(location: Location): Promise<string> {
+export async function addressOf(location: Location, client: Tx = db()): Promise<string> {
   if (location.kind === 's3')
     return [location.endpoint, location.bucket, location.prefix].filter(Boolean).join('/');
-  const host = await db().host.findUnique({ where: { id: location.hostId }, select: { address: true } });
+  const host = await client.host.findUnique({ where: { id: location.hostId }, select: { address: true } });
   return `${host?.address ?? '?'}:${location.directory}`;
 }
 
 /** Hosts behind one gateway share its address. */
 const hostOf = ({ location }: Pick<StorageTarget, 'location'>): string =>
   location.kind === 'host' ? location.hostId : '';
+
+async function audited(tx: Tx, id: string): Promise<object | undefined> {
+  return (await listTargets(tx, id)).map(savedTarget)[0];
+}
 
 /** Creates or changes a target and returns its id. Throws OFFSITE-NAME, OFFSITE-ENCRYPTION-FIXED, OFFSITE-CLUSTERS, OFFSITE-IN-USE, OFFSITE-CONTROLLED and the errors of `targetOf`. */
 export async function saveTarget(input: TargetInput, actor: Actor): Promise<string> {
@@ -149,7 +154,8 @@ export async function saveTarget(input: TargetInput, actor: Actor): Promise<stri
   const { clusterIds } = input;
   const stored = { ...data, ...(clusterIds !== undefined && { clusterIds: clusterIds ?? Prisma.DbNull }) };
   await db().$transaction(async (tx) => {
-    const clusters = clusterIds && (await checkClusters(tx, id, clusterIds));
+    const replaced = await audited(tx, id);
+    if (clusterIds) await checkClusters(tx, id, clusterIds);
     if (await tx.offsiteTarget.findFirst({ where: { name: data.name, id: { not: id } } }))
       throw new AppError('OFFSITE-NAME', {
         en: `A target named ${data.name} already exists.`,
@@ -166,12 +172,10 @@ export async function saveTarget(input: TargetInput, actor: Actor): Promise<stri
       action: input.id ? 'offsite-target.update' : 'offsite-target.create',
       ...about('offsite-target', id, data.name),
       details: {
-        address,
-        encrypted: data.encryptionKeySealed !== null,
         ...(keyChanged && { keyChanged }),
-        rateLimit: data.rateLimit ?? undefined,
-        clusters: clusters === null ? { en: 'all', zh: '全部' } : clusters,
+        ...(before && input.secretKey && { changed: ['secretKey'] }),
       },
+      change: { before: replaced, after: await audited(tx, id) },
     });
   });
   if (data.location.kind === 'host')
@@ -184,8 +188,13 @@ export async function deleteTarget({ id }: { id: string }, actor: Actor): Promis
   const { name } = await targetById(id);
   await db().$transaction(async (tx) => {
     await requireUnused(tx, id, []);
+    const before = await audited(tx, id);
     await tx.offsiteTarget.delete({ where: { id } });
-    await writeAudit(tx, actor, { action: 'offsite-target.delete', ...about('offsite-target', id, name) });
+    await writeAudit(tx, actor, {
+      action: 'offsite-target.delete',
+      ...about('offsite-target', id, name),
+      change: { before, after: null },
+    });
   });
 }
 
@@ -201,8 +210,14 @@ export async function listTargetNames(
   return rows.filter((row) => isUsableBy(clusterId, row)).map(({ id, name }) => ({ id, name }));
 }
 
-export async function listTargets(): Promise<TargetRow[]> {
-  const rows = await db().offsiteTarget.findMany({
+/** Returns all targets, or only the one with this id. */
+export async function listTargets(client: Tx = db(), only?: string): Promise<TargetRow[]> {
+  const clusters = await client.cluster.findMany({
+    select: { id: true, name: true },
+    orderBy: { name: 'asc' },
+  });
+  const rows = await client.offsiteTarget.findMany({
+    where: { id: only },
     select: {
       id: true,
       name: true,
@@ -217,7 +232,8 @@ export async function listTargets(): Promise<TargetRow[]> {
   return Promise.all(
     rows.map(async ({ id, name, rateLimit, _count, ...row }) => {
       const location = Location.parse(row.location);
-      const address = await addressOf(location);
+      const address = await addressOf(location, client);
+      const clusterIds = clustersOf(row);
       const isEncrypted = row.encryptionKeySealed !== null;
       return {
         id,
@@ -227,7 +243,9 @@ export async function listTargets(): Promise<TargetRow[]> {
         copies: _count.copies,
         isEncrypted,
         rateLimit,
-        clusterIds: clustersOf(row),
+        clusterIds,
+        clusterNames:
+          clusterIds && clusters.filter((each) => clusterIds.includes(each.id)).map((each) => each.name),
       };
     }),
   );

@@ -17,7 +17,7 @@ export const MoveInput = z.object({
   targetClusterId: z.string().max(64),
   directory: PolicyInput.shape.directory.optional(),
 });
-export type MoveInput = z.infer<typeof MoveInput> & { clusterId: string };
+type MoveInput = z.infer<typeof MoveInput> & { clusterId: string };
 
 /** Returns a policy that backs up everything on demand. */
 async function movePolicy({ clusterId, directory }: MoveInput): Promise<PolicyInput> {

@@ -9,6 +9,7 @@ import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { within } from '@/lib/protocols/dolphindb/deadline';
 import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
 import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
+import { fieldsOf } from '@/lib/table-backups/restore-points/policy-store';
 import { knownDatabases, refreshDatabases } from './known-databases';
 import type { PolicyInput } from './policy-input';
 import { type RestoredFrom, restoredFrom } from './restored-from';
@@ -71,25 +72,9 @@ function policyRow(
   rules: ChangeRules,
   busy: boolean,
 ): PolicyRow {
-  const { name, enabled, selection, includeSettings, nodeAlias, directory, timeZone } = policy;
-  const { keepDaily, keepWeekly, keepMonthly } = policy;
   return {
     id: policy.id,
-    settings: {
-      name,
-      enabled,
-      selection,
-      includeSettings,
-      nodeAlias,
-      directory,
-      timeZone,
-      keepDaily,
-      keepWeekly,
-      keepMonthly,
-      cron: policy.cron ?? '',
-      drillCron: policy.drillCron ?? '',
-      offsiteTargetId: policy.offsiteTargetId ?? '',
-    },
+    settings: fieldsOf(policy),
     nextBackup: policy.nextBackupAt ? nextStart(rules, policy.nextBackupAt, Date.now(), busy) : undefined,
     nextDrill: policy.nextDrillAt ? nextStart(rules, policy.nextDrillAt, Date.now(), busy) : undefined,
     backup,

@@ -40,6 +40,11 @@ function nextNote({ pinned, pinNote }: Pinned, { reason, drop }: PinChange, { us
   };
 }
 
+const audited = ({ pinned, pinNote }: Pinned): object => ({
+  pinned,
+  reason: pinned ? pinNote?.reason : undefined,
+});
+
 /** Pinning again never takes a drop's claim away. */
 export async function storePin(tx: Tx, pointId: string, change: PinChange, actor: Actor): Promise<void> {
   const { pinned, reason, drop } = change;
@@ -54,5 +59,6 @@ export async function storePin(tx: Tx, pointId: string, change: PinChange, actor
     action: pinned ? 'restore-point.pin' : 'restore-point.unpin',
     ...about('cluster', clusterId, cluster.name),
     details: { point: pointId, ...(reason && { reason }), ...(drop && { runId: drop.runId }) },
+    change: { before: audited(before), after: audited({ pinned, pinNote: note }) },
   });
 }

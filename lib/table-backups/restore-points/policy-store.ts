@@ -5,6 +5,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { savedPolicy } from './saved-policy';
 import { nextOccurrence } from './schedule';
 import type { Policy } from './store';
 
@@ -59,7 +60,11 @@ function scheduleColumns(input: PolicyFields, before: Policy | undefined, now: D
 }
 
 const withCluster = { cluster: { select: { name: true } } } as const;
-const allDatabases = { en: 'all databases', zh: '全部数据库' };
+
+/** Returns `savedPolicy` with the name that its off-site target has now. */
+export async function shownPolicy(tx: Tx, fields: PolicyFields): Promise<ReturnType<typeof savedPolicy>> {
+  return savedPolicy(fields, await tx.offsiteTarget.findMany({ where: { id: fields.offsiteTargetId } }));
+}
 
 /** Creates a policy, or changes `before`, and returns its id. */
 export async function storePolicy(
@@ -83,17 +88,18 @@ export async function storePolicy(
   await writeAudit(tx, actor, {
     action: before ? 'backup-policy.update' : 'backup-policy.create',
     ...about('cluster', clusterId, cluster.name),
-    details: {
-      policy: input.name,
-      config: input,
-      ...(input.selection.length === 0 && { selection: allDatabases }),
+    details: { policy: input.name },
+    change: {
+      before: before && (await shownPolicy(tx, fieldsOf(before))),
+      after: await shownPolicy(tx, input),
     },
   });
   return id;
 }
 
 /** Throws BACKUP-POLICY-BUSY. */
-export async function removePolicy(tx: Tx, { id, clusterId }: Policy, actor: Actor): Promise<void> {
+export async function removePolicy(tx: Tx, policy: Policy, actor: Actor): Promise<void> {
+  const { id, clusterId } = policy;
   const { name, lastRunId, cluster } = await tx.backupPolicy.delete({ where: { id }, include: withCluster });
   if ((await tx.run.count({ where: { id: lastRunId ?? '', status: { in: activeStatuses } } })) > 0) {
     throw new AppError('BACKUP-POLICY-BUSY', {
@@ -101,6 +107,10 @@ export async function removePolicy(tx: Tx, { id, clusterId }: Policy, actor: Act
       zh: '该策略的备份正在执行，请等待其结束或取消该任务。',
     });
   }
-  const entry = { ...about('cluster', clusterId, cluster.name), details: { policy: name } };
-  await writeAudit(tx, actor, { action: 'backup-policy.delete', ...entry });
+  await writeAudit(tx, actor, {
+    action: 'backup-policy.delete',
+    ...about('cluster', clusterId, cluster.name),
+    details: { policy: name },
+    change: { before: await shownPolicy(tx, fieldsOf(policy)), after: null },
+  });
 }

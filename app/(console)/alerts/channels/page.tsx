@@ -5,7 +5,6 @@ import { coverageGaps } from '@/lib/alerts/channels/coverage';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { createChannelAction, deleteChannelAction, testChannelAction, updateChannelAction } from '../actions';
 
 export default async function AlertChannelsPage() {
   const user = await pageUser('viewer');
@@ -20,10 +19,6 @@ export default async function AlertChannelsPage() {
         rows={rows}
         clusters={(await clusterNodes(user.access)).map(({ id, name }) => ({ id, name }))}
         mayEdit={mayEdit}
-        create={createChannelAction}
-        update={updateChannelAction}
-        remove={deleteChannelAction}
-        test={testChannelAction}
       />
     </>
   );

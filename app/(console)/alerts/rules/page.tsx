@@ -7,13 +7,6 @@ import { clusterNodes } from '@/lib/cluster/records/queries';
 import { can } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import {
-  deletePatternAction,
-  resetRuleAction,
-  savePatternAction,
-  saveRuleAction,
-  saveThresholdAction,
-} from '../actions';
 
 export default async function AlertRulesPage() {
   const user = await pageUser('viewer', 'any');
@@ -28,18 +21,13 @@ export default async function AlertRulesPage() {
       <RulesPanel
         rules={rules}
         mayEdit={mayEdit}
-        save={saveRuleAction}
-        reset={resetRuleAction}
         thresholds={await listThresholds(user.access)}
         clusters={clusters}
-        saveThreshold={saveThresholdAction}
       />
       <LogPatterns
         patterns={patterns.filter(({ clusterId }) => !clusterId || can(user.access, 'viewer', clusterId))}
         clusters={clusters}
         mayEdit={mayEdit}
-        save={savePatternAction}
-        remove={deletePatternAction}
       />
     </>
   );

@@ -8,12 +8,6 @@ import { clusterChoices } from '@/lib/identity/sign-in/queries';
 import { listHosts } from '@/lib/inventory/hosts/queries';
 import { listTargets } from '@/lib/table-backups/offsite-storage/targets';
 import { newHostActions } from '../../hosts/host-actions';
-import {
-  deleteOffsiteTargetAction,
-  saveOffsiteTargetAction,
-  scanOffsiteTargetAction,
-  testOffsiteTargetAction,
-} from './actions';
 
 export const metadata: Metadata = { title: 'Off-site targets · 异地存储目标' };
 
@@ -30,10 +24,6 @@ export default async function OffsiteTargetsPage() {
           name: name === address ? name : `${name} (${address})`,
         }))}
         clusters={await clusterChoices()}
-        save={saveOffsiteTargetAction}
-        test={testOffsiteTargetAction}
-        scan={scanOffsiteTargetAction}
-        remove={deleteOffsiteTargetAction}
       />
     </NewHostProvider>
   );

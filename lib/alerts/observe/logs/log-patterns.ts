@@ -1,12 +1,14 @@
 import 'server-only';
 import { z } from 'zod';
+import { savedPattern } from '@/lib/alerts/saved';
 import { type Severity, severities } from '@/lib/alerts/severity';
 import { DisplayName } from '@/lib/core/display-name';
 import { AppError } from '@/lib/core/errors';
 import { expecting } from '@/lib/core/input/rule';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
-import { db } from '@/lib/platform/db/client';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { matchingLines } from './log-match';
 
@@ -57,21 +59,33 @@ const names: Record<string, Text> = {
   errors: { en: 'Any error', zh: '任意错误' },
 };
 
+const include = { cluster: { select: { name: true } } } as const;
+
+function patternOf({
+  cluster,
+  ...row
+}: Prisma.LogPatternGetPayload<{ include: typeof include }>): LogPattern {
+  const { id, name } = row;
+  return {
+    ...row,
+    name: (name === '' ? names[id] : undefined) ?? { en: name, zh: name },
+    severity: row.severity as Severity,
+    isBuiltIn: id in names,
+    escalates: id === 'out-of-memory' && row.updatedBy === '',
+    nodes: row.nodes.split(',').filter(Boolean),
+    ...(cluster && { clusterName: cluster.name }),
+  };
+}
+
 /** Returns all log patterns, sorted by name. */
 export const listPatterns = sharedValue('log-patterns', async (): Promise<LogPattern[]> => {
-  const rows = await db().logPattern.findMany({ include: { cluster: { select: { name: true } } } });
-  return rows
-    .map(({ cluster, severity, nodes, name, ...row }) => ({
-      ...row,
-      name: (name === '' ? names[row.id] : undefined) ?? { en: name, zh: name },
-      severity: severity as Severity,
-      isBuiltIn: row.id in names,
-      escalates: row.id === 'out-of-memory' && row.updatedBy === '',
-      nodes: nodes.split(',').filter(Boolean),
-      ...(cluster && { clusterName: cluster.name }),
-    }))
-    .sort((a, b) => a.name.en.localeCompare(b.name.en));
+  const rows = await db().logPattern.findMany({ include });
+  return rows.map(patternOf).sort((a, b) => a.name.en.localeCompare(b.name.en));
 });
+
+/** Throws NOT-FOUND. */
+export const patternById = async (id: string, client: Tx = db()): Promise<LogPattern> =>
+  patternOf(await client.logPattern.findUniqueOrThrow({ where: { id }, include }));
 
 /** A long line that exposes catastrophic backtracking. */
 const trial = [`${'a'.repeat(400)} ${'0'.repeat(400)}!`];
@@ -89,38 +103,41 @@ function requireUsable(pattern: PatternInput): void {
 }
 
 /** Saves a log pattern, which applies from now on. Throws ALERT-PATTERN for an unusable expression. */
-export async function savePattern(input: PatternInput, actor: Actor): Promise<void> {
+export async function savePattern(input: PatternInput, actor: Actor): Promise<LogPattern> {
   requireUsable(input);
   const { id, nodes, ...values } = input;
   // An unchanged built-in name is stored as empty, so that it stays translated.
   const own = id && [names[id]?.en, names[id]?.zh].includes(values.name) ? '' : values.name;
   const data = { ...values, name: own, nodes: nodes.join(','), updatedBy: actor.userName };
-  await db().$transaction(async (tx) => {
+  return db().$transaction(async (tx) => {
     if (!id && (await tx.logPattern.count()) >= MAX_COUNT)
       throw new AppError('ALERT-PATTERNS', {
         en: `You can have at most ${MAX_COUNT} log patterns.`,
         zh: `日志监控内容最多 ${MAX_COUNT} 条。`,
       });
-    const row = id
-      ? await tx.logPattern.update({ where: { id }, data })
-      : await tx.logPattern.create({ data });
-    const { name, clusterId, ...others } = values;
-    const cluster = clusterId && (await tx.cluster.findUniqueOrThrow({ where: { id: clusterId } })).name;
+    const before = id && savedPattern(await patternById(id, tx));
+    const pattern = patternOf(
+      id
+        ? await tx.logPattern.update({ where: { id }, data, include })
+        : await tx.logPattern.create({ data, include }),
+    );
     await writeAudit(tx, actor, {
-      ...about('log-pattern', row.id, name),
+      ...about('log-pattern', pattern.id, values.name),
       action: id ? 'log-pattern.update' : 'log-pattern.create',
-      details: { ...others, ...(cluster && { cluster }), ...(nodes.length > 0 && { nodes }) },
+      change: { before, after: savedPattern(pattern) },
     });
+    return pattern;
   });
 }
 
 /** Deletes a log pattern. Its alerts are cleared. */
 export async function deletePattern(id: string, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
-    const { name } = await tx.logPattern.delete({ where: { id } });
+    const before = savedPattern(patternOf(await tx.logPattern.delete({ where: { id }, include })));
     await writeAudit(tx, actor, {
-      ...about('log-pattern', id, name || names[id]?.en),
+      ...about('log-pattern', id, before.name.en),
       action: 'log-pattern.delete',
+      change: { before, after: null },
     });
   });
 }

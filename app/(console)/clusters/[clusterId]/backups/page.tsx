@@ -13,7 +13,6 @@ import { usableHosts } from '@/lib/inventory/hosts/visible';
 import { backupSettings, nextBackup } from '@/lib/operations/metadata-backup/settings';
 import { listBackups } from '@/lib/operations/metadata-backup/store';
 import { clusterOr404 } from '../cluster';
-import { saveBackupSettingsAction } from './actions';
 
 export const metadata: Metadata = { title: 'Backups · 备份' };
 
@@ -57,7 +56,6 @@ export default async function BackupsPage({ params }: { params: Promise<{ cluste
         hosts={await usableHosts(user.access, id)}
         aliases={spec.nodes.flatMap((node) => (holdsData(node) || holdsMetadata(node) ? node.alias : []))}
         mayEdit={hasRole(user.role, 'administrator')}
-        save={saveBackupSettingsAction}
       />
     </div>
   );

@@ -16,7 +16,6 @@ import { moveTargets, moveView } from '@/lib/table-backups/move/view';
 import { destinationsOf } from '@/lib/table-backups/policies/view';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate } from '../feature-gate';
-import { closeMoveAction, compareMoveAction, setUpMoveAction } from './actions';
 
 export const metadata: Metadata = { title: 'Move to a cluster · 迁移到集群' };
 
@@ -44,7 +43,7 @@ export default async function MovePage({ params }: { params: Promise<{ clusterId
             ? { en: `Move to ${name}`, zh: `迁移到 ${name}` }
             : { en: 'Move to a cluster', zh: '迁移到集群' },
         )}
-        actions={exists && mayManage ? <CloseMove clusterId={id} close={closeMoveAction} /> : undefined}
+        actions={exists && mayManage ? <CloseMove clusterId={id} /> : undefined}
       >
         <div className="flex flex-col gap-3 px-4 py-3">
           <p>
@@ -59,7 +58,6 @@ export default async function MovePage({ params }: { params: Promise<{ clusterId
               targets={await moveTargets(access)}
               directory={(await destinationsOf(id)).directory}
               mayDeploy={can(access, 'operator')}
-              setUp={setUpMoveAction}
             />
           ) : null}
           {!exists && !mayManage ? (
@@ -85,7 +83,7 @@ export default async function MovePage({ params }: { params: Promise<{ clusterId
           <RefreshOnRun clusterId={id} />
           <RefreshOnRun clusterId={progress.target.id} />
           <CopySteps clusterId={id} progress={progress} />
-          <ComparisonPanel clusterId={id} progress={progress} compare={compareMoveAction} />
+          <ComparisonPanel clusterId={id} progress={progress} />
           <RecreatePanel progress={progress} />
           <ClientSteps progress={progress} />
         </>

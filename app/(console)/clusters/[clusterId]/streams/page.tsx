@@ -4,7 +4,6 @@ import { StreamsPage } from '@/components/monitoring/streams/streams-page';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
-import { dismissLostAction, dismissMissingAction, expectAgainAction } from './actions';
 
 export const metadata: Metadata = { title: 'Streams · 流数据' };
 
@@ -22,9 +21,6 @@ export default async function Page({ params, searchParams }: Props) {
       <StreamsPage
         clusterId={id}
         initialFilter={String(filter)}
-        dismissLost={dismissLostAction}
-        dismissMissing={dismissMissingAction}
-        expectAgain={expectAgainAction}
         mayDismiss={hasRole(user.role, 'operator')}
       />
     </QueriesProvider>

@@ -15,7 +15,6 @@ import { pointRows } from '@/lib/table-backups/policies/point-rows';
 import { destinationsOf } from '@/lib/table-backups/policies/view';
 import { policiesOf } from '@/lib/table-backups/restore-points/store';
 import { clusterOr404 } from '../../cluster';
-import { findRestorePointsAction, pinRestorePointAction } from '../tables/actions';
 
 export const metadata: Metadata = { title: 'Restore points · 恢复点' };
 
@@ -28,7 +27,6 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
       clusterId={id}
       hosts={await searchableHosts(id)}
       usual={(await policiesOf(id))[0]?.directory ?? (await destinationsOf(id)).directory}
-      find={findRestorePointsAction}
     />
   );
   return (
@@ -44,7 +42,6 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
             points={points}
             mayOperate={hasRole(user.role, 'operator')}
             isAdministrator={hasRole(user.role, 'administrator')}
-            pin={pinRestorePointAction}
           />
         ) : (
           <EmptyState

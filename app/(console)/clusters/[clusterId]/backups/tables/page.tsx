@@ -8,7 +8,6 @@ import { pageUser } from '@/lib/identity/auth/session';
 import { protectionView } from '@/lib/table-backups/policies/view';
 import { clusterOr404 } from '../../cluster';
 import { FeatureGate } from '../../feature-gate';
-import { deleteBackupPolicyAction, saveBackupPolicyAction } from './actions';
 
 export const metadata: Metadata = { title: 'Table backups · 库表备份' };
 
@@ -26,8 +25,6 @@ export default async function ProtectionPage({ params }: { params: Promise<{ clu
         policies={view.policies}
         choices={hasRole(user.role, 'administrator') ? view.choices : undefined}
         mayOperate={hasRole(user.role, 'operator')}
-        save={saveBackupPolicyAction}
-        remove={deleteBackupPolicyAction}
       />
     </div>
   );

@@ -1,15 +1,16 @@
 import 'server-only';
 import { z } from 'zod';
+import { versionOf } from '@/lib/core/versions';
+import { db } from '@/lib/platform/db/client';
 import { findPoints } from '@/lib/table-backups/policies/find-points';
 import { deletePolicy, savePolicy } from '@/lib/table-backups/policies/policies';
 import { PolicyInput } from '@/lib/table-backups/policies/policy-input';
-import { fieldsOf } from '@/lib/table-backups/restore-points/policy-store';
+import { fieldsOf, shownPolicy } from '@/lib/table-backups/restore-points/policy-store';
 import { getPolicy, type Policy, policiesOf } from '@/lib/table-backups/restore-points/store';
 import { changesOf } from '../changes';
-import { existingCluster } from '../existing-cluster';
 import { Paging, pageList, pageOf } from '../paging';
-import { type ApiRoute, command, route } from '../route';
-import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
+import { request } from '../request';
+import { MAY_BE_REQUESTED, named, Text, Time, Version } from '../schemas';
 
 const SELECTION =
   'The databases to back up. An empty list means all databases. A database without `tables` includes all its tables.';
@@ -35,6 +36,7 @@ const BackupPolicy = named(
     keepMonthly: z.number(),
     offsiteTargetId: z.string().nullable(),
     lastRunId: z.string().nullable(),
+    version: Version,
   }),
 );
 
@@ -62,83 +64,90 @@ const NewPolicy = PolicyInput.extend({
     .describe('An id from `/offsite-targets`, or null for no off-site copy.'),
 });
 
-const viewOf = (policy: Policy) => ({ ...policy, nextBackupAt: policy.nextBackupAt?.toISOString() });
+const viewOf = async (policy: Policy): Promise<z.input<typeof BackupPolicy>> => ({
+  ...policy,
+  nextBackupAt: policy.nextBackupAt?.toISOString(),
+  version: versionOf(await shownPolicy(db(), fieldsOf(policy))),
+});
 
 const path = '/clusters/{clusterId}/backup-policies';
 const read = { method: 'GET', tag: 'Backups', role: 'viewer' } as const;
-const write = { method: 'POST', tag: 'Backups', role: 'administrator', exempt: 'request' } as const;
+const write = {
+  method: 'POST',
+  tag: 'Backups',
+  role: 'administrator',
+  exempt: 'request',
+  refreshes: true,
+} as const;
 
-export const backupPolicyRoutes: ApiRoute[] = [
-  route({
+export const backupPolicies = {
+  listBackupPolicies: request({
     ...read,
-    id: 'listBackupPolicies',
     path,
     summary: 'List table backup policies by name',
-    query: Paging,
-    response: pageOf(BackupPolicy),
-    async handle({ params, query }) {
-      const policies = await policiesOf(await existingCluster(params));
-      return pageList(policies.map(viewOf), query, ({ name }) => name);
+    input: Paging,
+    output: pageOf(BackupPolicy),
+    async run({ clusterId, ...paging }) {
+      const policies = await policiesOf(clusterId);
+      return pageList(await Promise.all(policies.map(viewOf)), paging, ({ name }) => name);
     },
   }),
-  route({
+  getBackupPolicy: request({
     ...read,
-    id: 'getBackupPolicy',
     path: `${path}/{policyId}`,
     summary: 'Get a table backup policy',
-    response: BackupPolicy,
-    handle: async ({ params }) => viewOf(await getPolicy(params.clusterId, params.policyId)),
+    output: BackupPolicy,
+    run: async ({ clusterId, policyId }) => viewOf(await getPolicy(clusterId, policyId)),
   }),
-  route({
+  createBackupPolicy: request({
     ...write,
-    id: 'createBackupPolicy',
     path,
     summary: 'Create a table backup policy',
-    actions: ['saveBackupPolicyAction'],
-    body: NewPolicy,
-    response: BackupPolicy,
-    handle: async ({ params, body, actor }) =>
-      viewOf(await getPolicy(params.clusterId, await savePolicy(params, body, actor))),
+    audit: 'backup-policy.create',
+    input: NewPolicy,
+    output: BackupPolicy,
+    run: async ({ clusterId, ...policy }, actor) =>
+      viewOf(await getPolicy(clusterId, await savePolicy({ clusterId }, policy, actor))),
   }),
-  route({
+  updateBackupPolicy: request({
     ...write,
-    id: 'updateBackupPolicy',
     path: `${path}/{policyId}`,
     summary: 'Change a table backup policy',
     description: MAY_BE_REQUESTED,
-    actions: ['saveBackupPolicyAction'],
-    body: changesOf(NewPolicy),
-    response: BackupPolicy,
-    async handle({ params, body, actor }) {
-      const stored = () => getPolicy(params.clusterId, params.policyId);
-      await savePolicy(params, { ...fieldsOf(await stored()), ...body }, actor);
+    audit: 'backup-policy.update',
+    input: changesOf(NewPolicy),
+    output: BackupPolicy,
+    replaces: async ({ clusterId, policyId }) =>
+      shownPolicy(db(), fieldsOf(await getPolicy(clusterId, policyId))),
+    async run({ clusterId, policyId, ...changes }, actor) {
+      const stored = () => getPolicy(clusterId, policyId);
+      await savePolicy({ clusterId, policyId }, { ...fieldsOf(await stored()), ...changes }, actor);
       return viewOf(await stored());
     },
   }),
-  command({
+  deleteBackupPolicy: request({
     ...write,
-    id: 'deleteBackupPolicy',
     path: `${path}/{policyId}/delete`,
     summary: 'Delete a table backup policy and keep its restore points',
     description: MAY_BE_REQUESTED,
-    actions: ['deleteBackupPolicyAction'],
-    handle: ({ params, actor }) => deletePolicy(params.clusterId, params.policyId, actor),
+    audit: 'backup-policy.delete',
+    run: ({ clusterId, policyId }, actor) => deletePolicy(clusterId, policyId, actor),
   }),
-  route({
+  findRestorePoints: request({
     ...write,
-    id: 'findRestorePoints',
     path: '/clusters/{clusterId}/restore-points/find',
     summary: 'Add the restore points in a directory that Deck does not list',
     description: 'Name the host with `hostId` or `nodeAlias`.',
+    // It can reach the backups of any cluster on the host.
     on: 'deck',
     exempt: 'deck-only',
-    actions: ['findRestorePointsAction'],
-    body: z.object({
+    audit: 'restore-point.create',
+    input: z.object({
       directory: shape.directory,
       nodeAlias: shape.nodeAlias.optional(),
       hostId: z.string().max(64).optional(),
     }),
-    response: z.object({
+    output: z.object({
       added: z.number(),
       known: z.number(),
       moved: z
@@ -154,6 +163,6 @@ export const backupPolicyRoutes: ApiRoute[] = [
         .describe('The reason for each path in `unreadable`.'),
       more: z.boolean().describe('True if time ran out. Repeat the request to continue.'),
     }),
-    handle: ({ params, body, actor }) => findPoints({ ...body, ...params }, actor),
+    run: (input, actor) => findPoints(input, actor),
   }),
-];
+};

@@ -8,7 +8,7 @@ import { CONDITIONS, conditionOf, detailedCondition } from '@/lib/table-backups/
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { pinReasons } from '@/lib/table-backups/restore-points/pins';
 import { olderThanCursor, Paging, pageOf, toPage } from '../paging';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Text, Time } from '../schemas';
 
 const OffsiteCopy = z.object({
@@ -30,18 +30,17 @@ const OffsiteCopy = z.object({
   pinReason: Text.optional().describe('Set if its restore point is pinned, which keeps the copy too.'),
 });
 
-export const offsiteRoutes: ApiRoute[] = [
-  route({
-    id: 'listOffsiteCopies',
+export const offsiteCopies = {
+  listOffsiteCopies: request({
     method: 'GET',
     path: '/offsite-copies',
     tag: 'Backups',
     summary: 'List off-site copies of restore points, newest first',
     role: 'viewer',
     on: 'any',
-    query: Paging.extend({ sourceClusterId: z.string().max(500).optional() }),
-    response: pageOf(OffsiteCopy),
-    async handle({ query, actor }) {
+    input: Paging.extend({ sourceClusterId: z.string().max(500).optional() }),
+    output: pageOf(OffsiteCopy),
+    async run(query, actor) {
       const rows = await db().offsiteCopy.findMany({
         where: {
           sourceClusterId: wantedClusters(actor.access, query.sourceClusterId),
@@ -70,4 +69,4 @@ export const offsiteRoutes: ApiRoute[] = [
       return toPage(copies, query, ({ takenAt, id }) => [takenAt, id]);
     },
   }),
-];
+};

@@ -2,17 +2,17 @@ import 'server-only';
 import { z } from 'zod';
 import { queueLimits } from '@/lib/alerts/rules/rules';
 import { dismissLost, dismissMissing, expectAgain } from '@/lib/monitoring/streams/dismiss';
+import { streamHistory } from '@/lib/monitoring/streams/history';
 import {
   DismissLostInput,
   DismissMissingInput,
   PathInput,
+  StreamHistoryQuery,
   StreamsQuery,
 } from '@/lib/monitoring/streams/schemas';
 import { streamsView } from '@/lib/monitoring/streams/view';
 import { pathStates } from '@/lib/monitoring/streams/view-types';
-import { existingCluster } from '../existing-cluster';
-import { forward } from '../forward';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Text } from '../schemas';
 
 const listed = <S extends z.ZodType>(row: S) => z.object({ rows: z.array(row), total: z.number() });
@@ -74,48 +74,52 @@ const Streams = z.object({
 });
 
 const path = '/clusters/{clusterId}/streams';
-const write = { tag: 'Streams and jobs', role: 'operator', exempt: 'deck-only' } as const;
+const write = { method: 'POST', tag: 'Streams and jobs', role: 'operator', exempt: 'deck-only' } as const;
 
-export const streamRoutes: ApiRoute[] = [
-  route({
-    id: 'getStreams',
+export const streams = {
+  getStreams: request({
     method: 'GET',
     path,
     tag: write.tag,
     summary: 'Get a cluster’s subscriptions, engines, queues and replication',
     role: 'viewer',
-    query: StreamsQuery.omit({ clusterId: true }),
-    response: Streams,
-    handle: async ({ params, query, actor }) =>
-      streamsView({ ...query, ...params }, await queueLimits(await existingCluster(params)), actor.access),
+    input: StreamsQuery,
+    output: Streams,
+    run: async (query, { access }) => streamsView(query, await queueLimits(query.clusterId), access),
+    // The page also needs the fields that `output` leaves out.
+    forApi: (view) => view,
   }),
-  forward({
+  /** Queue depth, rate and failures over time, for one subscription or for all. */
+  getStreamHistory: request({
+    method: 'GET',
+    role: 'viewer',
+    input: StreamHistoryQuery,
+    run: (query) => streamHistory(query),
+  }),
+  dismissLostSubscriptions: request({
     ...write,
-    id: 'dismissLostSubscriptions',
     path: `${path}/dismiss-lost`,
     summary: 'Forget lost subscriptions',
     description:
       'Without `topic`, it applies to all lost subscriptions of the node. With `always`, their absence is never reported again.',
-    actions: ['dismissLostAction'],
+    audit: 'cluster.dismiss-work',
     input: DismissLostInput,
     run: dismissLost,
   }),
-  forward({
+  expectSubscription: request({
     ...write,
-    id: 'expectSubscription',
     path: `${path}/expect`,
     summary: 'Report the absence of a subscription again',
-    actions: ['expectAgainAction'],
+    audit: 'cluster.expect-work',
     input: PathInput,
     run: expectAgain,
   }),
-  forward({
+  dismissMissingWork: request({
     ...write,
-    id: 'dismissMissingWork',
     path: `${path}/dismiss-missing`,
     summary: 'Forget the work that did not come back after a node’s restart',
-    actions: ['dismissMissingAction'],
+    audit: 'cluster.dismiss-work',
     input: DismissMissingInput,
     run: dismissMissing,
   }),
-];
+};

@@ -3,11 +3,13 @@ import { z } from 'zod';
 import { ChannelInput, EmailConfig, WebhookConfig } from '@/lib/alerts/channels/channel-schemas';
 import { createChannel, deleteChannel, listChannels, updateChannel } from '@/lib/alerts/channels/channels';
 import { testChannel } from '@/lib/alerts/channels/test-channel';
+import { savedChannel } from '@/lib/alerts/saved';
+import { versionOf } from '@/lib/core/versions';
 import { DECK_ITSELF } from '@/lib/platform/announcements/routing';
 import { byId, requireClusterIds } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
-import { type ApiRoute, command, route } from '../route';
-import { named, Time } from '../schemas';
+import { request } from '../request';
+import { named, Time, Version } from '../schemas';
 
 const Channel = named(
   'Channel',
@@ -30,16 +32,19 @@ const Channel = named(
     lost: z.number().describe('The number of messages that Deck gave up on in the last 7 days.'),
     lastError: z.string().optional(),
     lastDeliveredAt: Time.optional(),
+    version: Version,
   }),
 );
 
 const ROUTING = `\`severity\` is the lowest that is sent. In \`routing\`, null means all clusters, all rules or no repeats. \`routing.clusters\` holds cluster ids, and \`${DECK_ITSELF}\` for Deck’s own alerts.`;
 
-/** Mentions may be mobile numbers. */
-const shownTo = async ({ role }: { role: string }) =>
-  (await listChannels()).map((row) =>
-    role === 'administrator' ? row : { ...row, routing: { ...row.routing, mentions: [] } },
-  );
+/** Mentions may be mobile numbers, which a version would also give away. */
+async function shownTo({ role }: { role: string }): Promise<z.input<typeof Channel>[]> {
+  return (await listChannels()).map((row) => {
+    const shown = role === 'administrator' ? row : { ...row, routing: { ...row.routing, mentions: [] } };
+    return { ...shown, version: versionOf(savedChannel(shown)) };
+  });
+}
 
 /** The id of a removed cluster may stay. */
 const requireRoutable = ({ routing }: ChannelInput, before: string[] | null) =>
@@ -49,76 +54,78 @@ const requireRoutable = ({ routing }: ChannelInput, before: string[] | null) =>
   );
 
 const read = { method: 'GET', tag: 'Alerts', role: 'viewer' } as const;
-const write = { method: 'POST', tag: 'Alerts', role: 'administrator', exempt: 'deck-only' } as const;
+const write = {
+  method: 'POST',
+  tag: 'Alerts',
+  role: 'administrator',
+  exempt: 'deck-only',
+  refreshes: true,
+} as const;
 
-export const channelRoutes: ApiRoute[] = [
-  route({
+export const channels = {
+  listChannels: request({
     ...read,
-    id: 'listChannels',
     path: '/channels',
     summary: 'List alert channels by name',
-    query: Paging,
-    response: pageOf(Channel),
-    handle: async ({ query, actor }) => pageList(await shownTo(actor), query, ({ name }) => name),
+    input: Paging,
+    output: pageOf(Channel),
+    run: async (paging, actor) => pageList(await shownTo(actor), paging, ({ name }) => name),
   }),
-  route({
+  getChannel: request({
     ...read,
-    id: 'getChannel',
     path: '/channels/{channelId}',
     summary: 'Get an alert channel',
-    response: Channel,
-    handle: async ({ params, actor }) => byId(await shownTo(actor), params.channelId),
+    output: Channel,
+    run: async ({ channelId }, actor) => byId(await shownTo(actor), channelId),
   }),
-  route({
+  createChannel: request({
     ...write,
-    id: 'createChannel',
     path: '/channels',
     summary: 'Create an alert channel',
     description: ROUTING,
-    actions: ['createChannelAction'],
-    body: ChannelInput,
-    response: Channel,
-    async handle({ body, actor }) {
-      await requireRoutable(body, null);
-      const id = await createChannel(body, actor);
-      return byId(await listChannels(), id);
+    audit: 'alert-channel.create',
+    input: ChannelInput,
+    output: Channel,
+    async run(channel, actor) {
+      await requireRoutable(channel, null);
+      const id = await createChannel(channel, actor);
+      return byId(await shownTo(actor), id);
     },
   }),
-  route({
+  updateChannel: request({
     ...write,
-    id: 'updateChannel',
     path: '/channels/{channelId}',
     summary: 'Replace the settings of an alert channel',
     description: `Secrets and routing that you leave out are kept. An empty secret or password is removed. ${ROUTING}`,
-    actions: ['updateChannelAction'],
-    body: ChannelInput,
-    response: Channel,
-    async handle({ params: { channelId: id }, body, actor }) {
-      await requireRoutable(body, byId(await listChannels(), id).routing.clusters);
-      await updateChannel(id, body, actor);
-      return byId(await listChannels(), id);
+    audit: 'alert-channel.update',
+    input: ChannelInput,
+    output: Channel,
+    replaces: async ({ channelId }) => savedChannel(byId(await listChannels(), channelId)),
+    async run({ channelId: id, ...channel }, actor) {
+      await requireRoutable(channel, byId(await listChannels(), id).routing.clusters);
+      await updateChannel(id, channel, actor);
+      return byId(await shownTo(actor), id);
     },
   }),
-  route({
-    ...write,
-    id: 'testChannel',
+  testChannel: request({
+    method: 'POST',
+    tag: write.tag,
+    role: write.role,
     path: '/channels/{channelId}/test',
     summary: 'Send a test message',
     exempt: 'reads',
-    actions: ['testChannelAction'],
-    response: z.object({
+    output: z.object({
       ok: z.boolean().describe('False if the message was not delivered.'),
       answer: z.string(),
       ms: z.number(),
     }),
-    handle: ({ params, actor }) => testChannel(params.channelId, actor),
+    run: ({ channelId }, actor) => testChannel(channelId, actor),
   }),
-  command({
+  deleteChannel: request({
     ...write,
-    id: 'deleteChannel',
     path: '/channels/{channelId}/delete',
     summary: 'Delete an alert channel and its queued messages',
-    actions: ['deleteChannelAction'],
-    handle: ({ params, actor }) => deleteChannel(params.channelId, actor),
+    audit: 'alert-channel.delete',
+    run: ({ channelId }, actor) => deleteChannel(channelId, actor),
   }),
-];
+};

@@ -2,6 +2,8 @@ import 'server-only';
 import { z } from 'zod';
 import type { BackupView, StoredFiles } from '@/lib/cluster/backup-files/types';
 import { notVisible } from '@/lib/core/access';
+import { versionOf } from '@/lib/core/versions';
+import { savedBackupSettings } from '@/lib/operations/metadata-backup/saved-settings';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { listBackups } from '@/lib/operations/metadata-backup/store';
@@ -9,10 +11,9 @@ import { isPartial, missingHostsOf, troubleOf, verdictOf } from '@/lib/operation
 import { db } from '@/lib/platform/db/client';
 import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
 import { changesOf } from '../changes';
-import { existingCluster } from '../existing-cluster';
 import { Paging, pageNewest, pageOf } from '../paging';
-import { type ApiRoute, route } from '../route';
-import { MAY_BE_REQUESTED, Time } from '../schemas';
+import { request } from '../request';
+import { MAY_BE_REQUESTED, Time, Version } from '../schemas';
 
 const Location = z.object({ address: z.string(), path: z.string() });
 
@@ -82,31 +83,32 @@ const Schedule = BackupSettings.extend({
   ),
 });
 
+const Stored = Schedule.extend({ version: Version });
+
+async function scheduleOf({ clusterId }: { clusterId: string }): Promise<z.input<typeof Stored>> {
+  const settings = await backupSettings(clusterId);
+  return { ...settings, version: versionOf(savedBackupSettings(settings)) };
+}
+
 const read = { method: 'GET', tag: 'Backups', role: 'viewer' } as const;
 
-export const backupRoutes: ApiRoute[] = [
-  route({
+export const backups = {
+  listBackups: request({
     ...read,
-    id: 'listBackups',
     path: '/clusters/{clusterId}/backups',
     summary: 'List backups of metadata and configuration, newest first',
-    query: Paging,
-    response: pageOf(Backup),
-    async handle({ params, query }) {
-      const backups = await listBackups(await existingCluster(params));
-      return pageNewest(backups.map(shown), query);
-    },
+    input: Paging,
+    output: pageOf(Backup),
+    run: async (input) => pageNewest((await listBackups(input.clusterId)).map(shown), input),
   }),
-  route({
+  getBackupSchedule: request({
     ...read,
-    id: 'getBackupSchedule',
     path: '/clusters/{clusterId}/backup-schedule',
     summary: 'Get when and where metadata is backed up',
-    response: Schedule,
-    handle: async ({ params }) => backupSettings(await existingCluster(params)),
+    output: Stored,
+    run: scheduleOf,
   }),
-  route({
-    id: 'updateBackupSchedule',
+  updateBackupSchedule: request({
     method: 'POST',
     path: '/clusters/{clusterId}/backup-schedule',
     tag: read.tag,
@@ -114,16 +116,17 @@ export const backupRoutes: ApiRoute[] = [
     description: MAY_BE_REQUESTED,
     role: 'administrator',
     exempt: 'request',
-    actions: ['saveBackupSettingsAction'],
-    body: changesOf(Schedule),
-    response: Schedule,
-    async handle({ params, body, actor }) {
-      const clusterId = await existingCluster(params);
-      const { copyTo, ...settings } = { ...(await backupSettings(clusterId)), ...body };
-      if (body.copyTo && (await db().host.count({ where: { id: body.copyTo.hostId } })) === 0)
+    audit: 'setting.backups',
+    refreshes: true,
+    input: changesOf(Schedule),
+    output: Stored,
+    replaces: async ({ clusterId }) => savedBackupSettings(await backupSettings(clusterId)),
+    async run({ clusterId, ...changes }, actor) {
+      const { copyTo, ...settings } = { ...(await backupSettings(clusterId)), ...changes };
+      if (changes.copyTo && (await db().host.count({ where: { id: changes.copyTo.hostId } })) === 0)
         throw notVisible();
       await saveBackupSettings(clusterId, { ...settings, ...(copyTo && { copyTo }) }, actor);
-      return backupSettings(clusterId);
+      return scheduleOf({ clusterId });
     },
   }),
-];
+};

@@ -1,18 +1,19 @@
 import 'server-only';
 import { z } from 'zod';
+import { OfCluster } from '@/lib/cluster/records/schemas';
 import { db } from '@/lib/platform/db/client';
 import { pinPoint } from '@/lib/table-backups/policies/policies';
 import { PinReason } from '@/lib/table-backups/policies/policy-input';
 import { protectionOf } from '@/lib/table-backups/policies/state';
 import { OFFSITE_STATES } from '@/lib/table-backups/policies/tables';
 import { VERDICTS } from '@/lib/table-backups/policies/verdict';
+import { restoreChoices } from '@/lib/table-backups/restore/choices';
 import { keptTables } from '@/lib/table-backups/restore/list-kept';
 import { CONDITIONS, detailedCondition } from '@/lib/table-backups/restore-points/evidence';
 import { hasDropPin, pinReason } from '@/lib/table-backups/restore-points/pin-note';
 import { getPoint, type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
-import { existingCluster } from '../existing-cluster';
 import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
 
 const RestorePoint = named(
@@ -103,48 +104,46 @@ const pointView = (point: Point) => ({
   sizeBytes: Number(point.sizeBytes),
 });
 
-const list = { method: 'GET', tag: 'Backups', role: 'viewer', query: Paging } as const;
+const list = { method: 'GET', tag: 'Backups', role: 'viewer', input: Paging } as const;
 
-export const tableBackupRoutes: ApiRoute[] = [
-  route({
+export const tableBackups = {
+  listRestorePoints: request({
     ...list,
-    id: 'listRestorePoints',
     path: '/clusters/{clusterId}/restore-points',
     summary: 'List restore points, newest first',
-    response: pageOf(RestorePoint),
-    async handle(call) {
-      const points = (await pointsOf({ clusterId: await existingCluster(call.params) })).map(pointView);
-      return pageList(points, call.query, ({ takenAt, id }) => `${takenAt} ${id}`, 'desc');
+    output: pageOf(RestorePoint),
+    async run({ clusterId, ...paging }) {
+      const points = (await pointsOf({ clusterId })).map(pointView);
+      return pageList(points, paging, ({ takenAt, id }) => `${takenAt} ${id}`, 'desc');
     },
   }),
-  route({
-    id: 'pinRestorePoint',
+  pinRestorePoint: request({
     method: 'POST',
     exempt: 'request',
     path: '/clusters/{clusterId}/restore-points/{pointId}/pin',
     tag: 'Backups',
     summary: 'Pin or unpin a restore point',
     description: MAY_BE_REQUESTED,
-    actions: ['pinRestorePointAction'],
     role: 'operator',
-    body: z.object({
+    audit: 'restore-point.pin',
+    refreshes: true,
+    input: z.object({
       pinned: z.boolean(),
       reason: PinReason.describe('Why you pin it. Every list shows it.'),
     }),
-    response: RestorePoint,
-    async handle({ params: { clusterId, pointId }, body, actor }) {
-      await pinPoint(clusterId, pointId, body.pinned, actor, body.reason);
+    output: RestorePoint,
+    async run({ clusterId, pointId, pinned, reason }, actor) {
+      await pinPoint(clusterId, pointId, pinned, actor, reason);
       return pointView(await getPoint(clusterId, pointId));
     },
   }),
-  route({
+  listProtection: request({
     ...list,
-    id: 'listProtection',
     path: '/clusters/{clusterId}/protection',
     summary: 'List databases with their last backup and last restore drill',
-    response: pageOf(Protection),
-    async handle(call) {
-      const { databases } = await protectionOf(await existingCluster(call.params));
+    output: pageOf(Protection),
+    async run({ clusterId, ...paging }) {
+      const { databases } = await protectionOf(clusterId);
       const views = databases.map((each) => ({
         ...each,
         verifiedAt: iso(each.verifiedAt),
@@ -152,21 +151,20 @@ export const tableBackupRoutes: ApiRoute[] = [
         lastDrillAt: iso(each.lastDrillAt),
         backupDueAt: iso(each.backupDueAt),
       }));
-      return pageList(views, call.query, ({ path }) => path);
+      return pageList(views, paging, ({ path }) => path);
     },
   }),
-  route({
+  listRestoreDrills: request({
     ...list,
-    id: 'listRestoreDrills',
     path: '/clusters/{clusterId}/restore-drills',
     summary: 'List restore drills, newest first',
-    response: pageOf(Drill),
-    async handle(call) {
+    output: pageOf(Drill),
+    async run({ clusterId, ...paging }) {
       const drills = await db().restoreDrill.findMany({
-        where: { clusterId: await existingCluster(call.params), ...olderThanCursor(call.query, 'startedAt') },
+        where: { clusterId, ...olderThanCursor(paging, 'startedAt') },
         omit: { report: true },
         orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
-        take: call.query.limit + 1,
+        take: paging.limit + 1,
       });
       const views = drills.map((drill) => ({
         ...drill,
@@ -174,18 +172,17 @@ export const tableBackupRoutes: ApiRoute[] = [
         startedAt: drill.startedAt.toISOString(),
         endedAt: iso(drill.endedAt),
       }));
-      return toPage(views, call.query, ({ startedAt, id }) => [startedAt, id]);
+      return toPage(views, paging, ({ startedAt, id }) => [startedAt, id]);
     },
   }),
-  route({
-    id: 'getKeptTables',
+  getKeptTables: request({
     method: 'GET',
     path: '/clusters/{clusterId}/kept-tables',
     tag: 'Backups',
     summary: 'Read the tables that restores have kept or left behind',
     description: 'The `drop-kept-table` operation drops one.',
     role: 'viewer',
-    response: z.object({
+    output: z.object({
       tables: z.array(
         z.object({
           database: z.string(),
@@ -196,6 +193,13 @@ export const tableBackupRoutes: ApiRoute[] = [
       ),
       problem: Text.optional().describe('Why the tables could not be listed.'),
     }),
-    handle: ({ params }) => keptTables(params.clusterId),
+    run: ({ clusterId }) => keptTables(clusterId),
   }),
-];
+  /** The contents of a restore point, and the clusters that it can be restored into. */
+  getRestoreChoices: request({
+    method: 'GET',
+    role: 'operator',
+    input: OfCluster.extend({ pointId: z.string().max(64) }),
+    run: ({ clusterId, pointId }, { access }) => restoreChoices(access, clusterId, pointId),
+  }),
+};

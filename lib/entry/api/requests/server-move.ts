@@ -5,7 +5,7 @@ import { closeMove } from '@/lib/table-backups/move/store';
 import { itemKinds, itemStates, verdicts } from '@/lib/table-backups/move/types';
 import { moveView } from '@/lib/table-backups/move/view';
 import { MoveInput, setUpMove } from '@/lib/table-backups/policies/set-up-move';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { named, Text, Time } from '../schemas';
 
 const Names = z.array(z.string());
@@ -63,62 +63,56 @@ const Move = named(
   }),
 );
 
-export const serverMoveRoutes: ApiRoute[] = [
-  route({
-    id: 'getServerMove',
+const write = { method: 'POST', tag: 'Clusters', refreshes: true } as const;
+
+export const serverMove = {
+  getServerMove: request({
     method: 'GET',
     path: '/clusters/{clusterId}/move',
     tag: 'Clusters',
     summary: 'Get a standalone server’s move into a cluster',
     role: 'viewer',
-    response: Move,
-    handle: ({ params, actor }) => moveView(actor.access, params.clusterId),
+    output: Move,
+    run: ({ clusterId }, { access }) => moveView(access, clusterId),
   }),
-  route({
-    id: 'setUpServerMove',
-    actions: ['setUpMoveAction'],
-    method: 'POST',
+  setUpServerMove: request({
+    ...write,
     path: '/clusters/{clusterId}/move',
-    tag: 'Clusters',
     summary: 'Set up a move into a cluster',
     description:
       'Adds a backup policy that stores its files in `directory` on the server’s host. The token also needs the operator role on the target. Continue with the operations `server-move-backup` and `server-move-restore`.',
     role: 'administrator',
     exempt: 'deck-only',
-    body: MoveInput,
-    response: Move,
-    async handle({ params: { clusterId }, body, actor }) {
-      await setUpMove(actor.access, { ...body, clusterId }, actor);
-      return moveView(actor.access, clusterId);
+    audit: 'server-move.create',
+    input: MoveInput,
+    output: Move,
+    async run(move, actor) {
+      await setUpMove(actor.access, move, actor);
+      return moveView(actor.access, move.clusterId);
     },
   }),
-  route({
-    id: 'compareServerMove',
-    actions: ['compareMoveAction'],
-    method: 'POST',
+  compareServerMove: request({
+    ...write,
     path: '/clusters/{clusterId}/move/compare',
-    tag: 'Clusters',
     summary: 'Compare a standalone server with its target cluster',
     description:
       'Counts the rows of every table on both sides. The token also needs the operator role on the target.',
     role: 'operator',
     exempt: 'reads',
-    response: Comparison,
-    handle: ({ params, actor }) => compareMove(actor.access, params.clusterId),
+    output: Comparison,
+    run: ({ clusterId }, { access }) => compareMove(access, clusterId),
   }),
-  route({
-    id: 'closeServerMove',
-    actions: ['closeMoveAction'],
-    method: 'POST',
+  closeServerMove: request({
+    ...write,
     path: '/clusters/{clusterId}/move/close',
-    tag: 'Clusters',
     summary: 'Close a move, and keep all data and backups',
     role: 'administrator',
     exempt: 'deck-only',
-    response: Move,
-    async handle({ params, actor }) {
-      await closeMove(params.clusterId, actor);
-      return moveView(actor.access, params.clusterId);
+    audit: 'server-move.close',
+    output: Move,
+    async run({ clusterId }, actor) {
+      await closeMove(clusterId, actor);
+      return moveView(actor.access, clusterId);
     },
   }),
-];
+};

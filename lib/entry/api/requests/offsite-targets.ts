@@ -1,10 +1,12 @@
 import 'server-only';
 import { z } from 'zod';
 import { saying } from '@/lib/core/input/rule';
+import { versionOf } from '@/lib/core/versions';
 import type { Actor } from '@/lib/platform/audit/write';
 import { scanTarget } from '@/lib/table-backups/offsite-storage/copies';
 import { testTarget } from '@/lib/table-backups/offsite-storage/open-store';
-import { Location, TargetInput } from '@/lib/table-backups/offsite-storage/schemas';
+import { savedTarget } from '@/lib/table-backups/offsite-storage/saved-target';
+import { Location, TargetInput, type TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
 import {
   deleteTarget,
   listTargetNames,
@@ -12,11 +14,10 @@ import {
   saveTarget,
 } from '@/lib/table-backups/offsite-storage/targets';
 import { changesOf } from '../changes';
-import { existingCluster } from '../existing-cluster';
 import { byId, requireClusterIds } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
-import { type ApiRoute, command, route } from '../route';
-import { named, Text } from '../schemas';
+import { request } from '../request';
+import { named, Text, Version } from '../schemas';
 
 const Target = named(
   'OffsiteTarget',
@@ -29,6 +30,7 @@ const Target = named(
     isEncrypted: z.boolean(),
     rateLimit: z.number().nullable(),
     clusterIds: z.array(z.string()).nullable(),
+    version: Version,
   }),
 );
 
@@ -60,7 +62,9 @@ const NewTarget = Fields.extend({
 
 const Tested = z.object({ warnings: z.array(Text) });
 
-const targetOf = async (id: string) => byId(await listTargets(), id);
+const viewOf = (row: TargetRow) => ({ ...row, version: versionOf(savedTarget(row)) });
+
+const targetOf = async (id: string) => viewOf(byId(await listTargets(), id));
 
 async function changed(id: string, changes: Partial<TargetInput>): Promise<TargetInput> {
   const { name, location } = await targetOf(id);
@@ -79,98 +83,89 @@ const UNTESTED =
 
 const path = '/offsite-targets';
 const read = { method: 'GET', tag: 'Backups', role: 'administrator' } as const;
-const write = { ...read, method: 'POST', exempt: 'deck-only' } as const;
+const test = { ...read, method: 'POST', exempt: 'deck-only', audit: 'offsite-target.test' } as const;
+const write = { ...read, method: 'POST', exempt: 'deck-only', refreshes: true } as const;
 
-export const offsiteTargetRoutes: ApiRoute[] = [
-  route({
+export const offsiteTargets = {
+  listOffsiteTargets: request({
     ...read,
-    id: 'listOffsiteTargets',
     path,
     summary: 'List off-site targets by name',
-    query: Paging,
-    response: pageOf(Target),
-    handle: async ({ query }) => pageList(await listTargets(), query, ({ name }) => name),
+    input: Paging,
+    output: pageOf(Target),
+    run: async (paging) => pageList((await listTargets()).map(viewOf), paging, ({ name }) => name),
   }),
-  route({
+  listClusterOffsiteTargets: request({
     ...read,
-    id: 'listClusterOffsiteTargets',
     path: `/clusters/{clusterId}${path}`,
     summary: 'List the off-site targets that a cluster may use',
-    query: Paging,
-    response: pageOf(Target.pick({ id: true, name: true })),
-    handle: async ({ params, query }) =>
-      pageList(await listTargetNames(await existingCluster(params)), query, ({ name }) => name),
+    input: Paging,
+    output: pageOf(Target.pick({ id: true, name: true })),
+    run: async ({ clusterId, ...paging }) =>
+      pageList(await listTargetNames(clusterId), paging, ({ name }) => name),
   }),
-  route({
+  getOffsiteTarget: request({
     ...read,
-    id: 'getOffsiteTarget',
     path: `${path}/{targetId}`,
     summary: 'Get an off-site target',
-    response: Target,
-    handle: ({ params }) => targetOf(params.targetId),
+    output: Target,
+    run: ({ targetId }) => targetOf(targetId),
   }),
-  route({
+  createOffsiteTarget: request({
     ...write,
-    id: 'createOffsiteTarget',
     path,
     summary: 'Add an off-site target',
     description: UNTESTED,
-    actions: ['saveOffsiteTargetAction'],
-    body: NewTarget,
-    response: Target,
-    handle: ({ body, actor }) => save(body, actor),
+    audit: 'offsite-target.create',
+    input: NewTarget,
+    output: Target,
+    run: save,
   }),
-  route({
+  updateOffsiteTarget: request({
     ...write,
-    id: 'updateOffsiteTarget',
     path: `${path}/{targetId}`,
     summary: 'Change an off-site target',
     description: UNTESTED,
-    actions: ['saveOffsiteTargetAction'],
-    body: changesOf(Fields),
-    response: Target,
-    handle: async ({ params, body, actor }) => save(await changed(params.targetId, body), actor),
+    audit: 'offsite-target.update',
+    input: changesOf(Fields),
+    output: Target,
+    replaces: async ({ targetId }) => savedTarget(await targetOf(targetId)),
+    run: async ({ targetId, ...changes }, actor) => save(await changed(targetId, changes), actor),
   }),
-  route({
-    ...write,
-    id: 'testNewOffsiteTarget',
+  testNewOffsiteTarget: request({
+    ...test,
     path: `${path}/test`,
     summary: 'Test an off-site target without saving it',
-    actions: ['testOffsiteTargetAction'],
-    body: Fields,
-    response: Tested,
-    handle: async ({ body, actor }) => ({ warnings: await testTarget(body, actor) }),
+    input: Fields,
+    output: Tested,
+    run: async (target, actor) => ({ warnings: await testTarget(target, actor) }),
   }),
-  route({
-    ...write,
-    id: 'testOffsiteTarget',
+  testOffsiteTarget: request({
+    ...test,
     path: `${path}/{targetId}/test`,
     summary: 'Test a saved off-site target, optionally with changes that are not saved',
-    actions: ['testOffsiteTargetAction'],
-    body: changesOf(Fields),
-    response: Tested,
-    handle: async ({ params, body, actor }) => ({
-      warnings: await testTarget(await changed(params.targetId, body), actor),
+    input: changesOf(Fields),
+    output: Tested,
+    run: async ({ targetId, ...changes }, actor) => ({
+      warnings: await testTarget(await changed(targetId, changes), actor),
     }),
   }),
-  route({
+  scanOffsiteTarget: request({
     ...write,
-    id: 'scanOffsiteTarget',
     path: `${path}/{targetId}/scan`,
     summary: 'Find the copies in an off-site target',
-    actions: ['scanOffsiteTargetAction'],
-    response: z.object({
+    audit: 'offsite-target.scan',
+    output: z.object({
       found: z.number(),
       unreadable: z.array(z.object({ path: z.string(), message: Text, seen: z.string() })),
     }),
-    handle: ({ params, actor }) => scanTarget({ id: params.targetId }, actor),
+    run: ({ targetId }, actor) => scanTarget({ id: targetId }, actor),
   }),
-  command({
+  deleteOffsiteTarget: request({
     ...write,
-    id: 'deleteOffsiteTarget',
     path: `${path}/{targetId}/delete`,
     summary: 'Remove an off-site target and keep its files',
-    actions: ['deleteOffsiteTargetAction'],
-    handle: ({ params, actor }) => deleteTarget({ id: params.targetId }, actor),
+    audit: 'offsite-target.delete',
+    run: ({ targetId }, actor) => deleteTarget({ id: targetId }, actor),
   }),
-];
+};

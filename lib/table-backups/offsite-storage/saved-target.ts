@@ -1,0 +1,19 @@
+import type { TargetRow } from './schemas';
+
+/** Returns a target's settings without its keys, for its version, a conflict and the audit log. */
+export function savedTarget({ name, address, location, isEncrypted, rateLimit, clusterNames }: TargetRow) {
+  return {
+    name,
+    address,
+    ...(location.kind === 's3'
+      ? {
+          region: location.region,
+          pathStyle: location.pathStyle,
+          accessKey: `…${location.accessKey.slice(-4)}`,
+        }
+      : { hostId: location.hostId }),
+    encrypted: isEncrypted,
+    rateLimit,
+    clusters: clusterNames ?? { en: 'all', zh: '全部' },
+  };
+}

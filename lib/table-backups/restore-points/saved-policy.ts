@@ -1,0 +1,15 @@
+import type { PolicyFields } from './policy-store';
+
+const allDatabases = { en: 'all databases', zh: '全部数据库' };
+
+/** Returns a policy as people read it, for its version, a conflict and the audit log. */
+export function savedPolicy(
+  { offsiteTargetId, ...fields }: PolicyFields,
+  targets: { id: string; name: string }[],
+) {
+  return {
+    ...fields,
+    selection: fields.selection.length > 0 ? fields.selection : allDatabases,
+    offsiteTarget: targets.find(({ id }) => id === offsiteTargetId)?.name ?? offsiteTargetId,
+  };
+}
