@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { addressProblem } from '@/components/entry/shell/address-problem';
-import { failedActionError, gatewayError } from '@/components/form/gateway-error';
+import { failedActionError } from '@/components/form/gateway-error';
+import { gatewayError } from '@/lib/core/http/gateway-error';
 
 afterEach(() => vi.unstubAllGlobals());
 

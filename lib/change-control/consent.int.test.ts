@@ -78,7 +78,7 @@ test('a resume asks for a new hazard once, asks again when it grows, and is audi
   hazards = [missing('n2', '/a', '/b')];
   expect(await resumed()).toBe('START-DATA-MISSING');
   expect(await audit()).toContain('olga run.resume refused');
-  const where = { objectId: scene.clusterId, outcome: 'ok', action: { in: ['run.create', 'run.resume'] } };
+  const where = { objectId: scene.clusterId, outcome: 'begun', action: { in: ['run.create', 'run.resume'] } };
   expect(await db().auditEntry.findMany({ where, orderBy: { id: 'asc' }, take: 2 })).toMatchObject([
     { details: { accepted: ['START-DATA-MISSING n1'] } },
     { details: { accepted: ['START-DATA-MISSING n2'] } },
@@ -99,7 +99,7 @@ test.each(['start', 'resume'])(
     expect([await confirm(scene.olga, 'n1'), await confirm(scene.ada)]).toEqual(['GUESS', 'GUESS']);
     expect(await confirm(scene.ada, 'n1')).toBe('done');
     await ended((await runs())[0]?.id ?? '');
-    const where = { objectId: scene.clusterId, userName: 'ada', outcome: 'ok' };
+    const where = { objectId: scene.clusterId, userName: 'ada', outcome: 'begun' };
     expect(await db().auditEntry.findFirst({ where, orderBy: { id: 'asc' } })).toMatchObject({
       details: { accepted: ['GUESS n1'] },
     });

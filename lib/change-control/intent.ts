@@ -3,7 +3,6 @@ import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
 import { fullAccess } from '@/lib/core/access';
 import { forRole } from '@/lib/core/cannot-tell-findings';
-import { hideSecrets } from '@/lib/core/config/secret-values';
 import { tokensOf, wordFor } from '@/lib/core/consent';
 import { refusalOf } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
@@ -18,6 +17,7 @@ import {
   reviewOf,
   startExamined,
 } from '@/lib/operations/operation';
+import { maskedParameters } from '@/lib/operations/review/asked';
 import { requireReach } from '@/lib/operations/review/reach';
 import { refusalFor } from '@/lib/operations/review/refusal';
 import { foreseeResume } from '@/lib/operations/review/resume-outlook';
@@ -82,10 +82,16 @@ const OUTDATED = [
   'UPGRADE-CHANGED',
 ];
 
+/** Parses an operation's input. Throws if it names something that the actor may not use. */
+export async function reachedInput(kind: Kind, given: unknown, actor: Actor): Promise<{ clusterId: string }> {
+  const input = all[kind].input.parse(given);
+  await requireReach(actor.access ?? fullAccess, input, all[kind]);
+  return input;
+}
+
 async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promise<ExaminedIntent> {
   const operation = all[kind];
-  const input = operation.input.parse(given);
-  await requireReach(actor.access ?? fullAccess, input, operation);
+  const input = await reachedInput(kind, given, actor);
   const choices = await choicesOf(input.clusterId);
   const examined = await examineWhole(operation, input);
   // The operation's own role was checked with its reach. This is the role that its steps need.
@@ -175,12 +181,10 @@ export async function examineIntent(intent: Intent, actor: Actor): Promise<Exami
 
 /** Returns an input without secrets, as pairs of name and value. */
 export function parametersOf(input: unknown): StoredReview['parameters'] {
-  return Object.entries(hideSecrets(input as Record<string, unknown>))
-    .filter(([name, value]) => name !== 'clusterId' && name !== 'documents' && (value ?? '') !== '')
-    .map(([name, value]): [string, string] => [
-      name,
-      typeof value === 'string' ? value : JSON.stringify(value),
-    ]);
+  return maskedParameters(input).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? value : JSON.stringify(value),
+  ]);
 }
 
 /** Returns what the approver needs to see. */

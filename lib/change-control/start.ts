@@ -107,10 +107,13 @@ async function confirmed(intent: Intent, consent: Consent, actor: Actor, basis?:
 export async function start(
   it: Confirmed,
   options: StartOptions,
-  actor: Actor,
+  user: Actor,
   also?: Also,
 ): Promise<Started> {
-  const { subject } = it;
+  const { subject, intent } = it;
+  // Some operations also take the note in their input.
+  const { note = '' } = intent.input as { note?: string };
+  const actor = { ...user, note: user.note || note };
   const terms = await termsOf(subject, options, actor);
   if (!terms.needsApproval && !terms.startAt) {
     const started = (runId: string): Started => ({ runId, state: 'started' });
@@ -121,7 +124,7 @@ export async function start(
   const request = {
     ...it,
     ...terms,
-    note: options.note ?? '',
+    note: actor.note,
     estimateMs: await estimateMs(subject),
   };
   return db().$transaction(async (tx) => {

@@ -28,6 +28,7 @@ import { reviewWork } from '@/lib/safety/work-review/review';
 import { requireSupport } from '@/lib/state/refusals/layout';
 import type { Asked, Case, Operation, Prerequisites } from './definition';
 import { arrivalFindings } from './review/arrivals';
+import { auditedStart } from './review/asked';
 import { blockedAgentFindings } from './review/blocked-agents';
 import { downtimeFindings } from './review/downtime';
 import { expectedDuration } from './review/duration';
@@ -223,7 +224,8 @@ export async function requireConsent<I extends Asked, F, S>(
 ): Promise<void> {
   const refused = refusalFor(forRole(findings, actor.role), consent, it.cluster.name);
   if (!refused) return;
-  await auditRefused({ clusterId: it.cluster.id, kind, plan, actor }, it.cluster.name, refused);
+  const asked = auditedStart(it.input);
+  await auditRefused({ clusterId: it.cluster.id, kind, plan, actor, asked }, it.cluster.name, refused);
   throw refused;
 }
 
@@ -232,7 +234,7 @@ export async function requireConsent<I extends Asked, F, S>(
  * `createRun`.
  */
 export function startExamined<I extends Asked, F, S>(
-  { kind, record }: Operation<I, F, S>,
+  { kind, record, show }: Operation<I, F, S>,
   { it, plan, findings }: Examined<I, F>,
   actor: Actor,
   { clearance, also }: Pick<CreateRunInput, 'clearance' | 'also'> = {},
@@ -243,7 +245,8 @@ export function startExamined<I extends Asked, F, S>(
     await also?.(tx, id);
   };
   const accepted = tokensOf(findings);
-  return createRun({ clusterId: it.cluster.id, kind, plan, accepted, actor, clearance, also: rows });
+  const asked = auditedStart(it.input, show?.(it));
+  return createRun({ clusterId: it.cluster.id, kind, plan, accepted, actor, asked, clearance, also: rows });
 }
 
 /** Reviews again, starts the run and returns its id. For Deck's own jobs: users go through `startOperation`, which can also wait for approval. */

@@ -1,6 +1,6 @@
 import 'server-only';
 import { type AppError, isAppError } from '@/lib/core/errors';
-import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { laneOf, type RunKind } from '@/lib/state/operation-table';
 import { acceptedDetails } from './accepted';
@@ -21,6 +21,8 @@ export interface CreateRunInput {
   /** Keys of the findings that the user accepted. */
   accepted?: string[];
   actor: Actor;
+  /** What was asked for and what it changes, masked, for the audit entry. */
+  asked?: Pick<AuditRecord, 'details' | 'change'>;
   clearance?: Clearance | undefined;
   /** Further rows that belong to the run, stored in its transaction. */
   also?(tx: Tx, runId: string): Promise<void>;
@@ -52,7 +54,7 @@ export async function createRun(input: CreateRunInput): Promise<string> {
 }
 
 function insert(
-  { clusterId, kind, accepted, actor, clearance, also }: CreateRunInput,
+  { clusterId, kind, accepted, actor, asked, clearance, also }: CreateRunInput,
   plan: Plan,
   clusterName: string,
 ): Promise<string> {
@@ -72,6 +74,7 @@ function insert(
         plan: json(plan),
         accepted,
         ...requester,
+        note: actor.note,
         ...following(last),
       },
       select: { id: true },
@@ -80,8 +83,10 @@ function insert(
     await tx.runStep.createMany({ data: steps.map((step, at) => ({ ...step, runId, position: at })) });
     await writeAudit(tx, actor, {
       ...about('cluster', clusterId, clusterName),
+      ...asked,
       action: 'run.create',
-      details: { runId, kind, title: plan.title, ...acceptedDetails(accepted) },
+      outcome: 'begun',
+      details: { runId, kind, title: plan.title, ...asked?.details, ...acceptedDetails(accepted) },
     });
     await also?.(tx, runId);
     return runId;
@@ -90,11 +95,17 @@ function insert(
 
 /** Records a rejected run in the audit log. */
 export async function auditRefused(
-  { clusterId, kind, plan, actor }: Pick<CreateRunInput, 'clusterId' | 'kind' | 'plan' | 'actor'>,
+  {
+    clusterId,
+    kind,
+    plan,
+    actor,
+    asked,
+  }: Pick<CreateRunInput, 'clusterId' | 'kind' | 'plan' | 'actor' | 'asked'>,
   clusterName: string,
   refused: AppError,
 ): Promise<void> {
-  const details = { kind, title: plan.title, code: refused.code };
+  const details = { kind, title: plan.title, ...asked?.details, code: refused.code };
   await writeAudit(db(), actor, {
     ...about('cluster', clusterId, clusterName),
     action: 'run.create',

@@ -80,7 +80,7 @@ describe('a pause between hosts', () => {
       orderBy: { id: 'asc' },
     });
     expect(actions.map(({ action, outcome }) => `${action} ${outcome}`)).toEqual(
-      expect.arrayContaining(['run.ask-pause ok', 'run.paused ok', 'run.resume ok', 'run.succeeded ok']),
+      expect.arrayContaining(['run.ask-pause ok', 'run.paused ok', 'run.resume begun', 'run.succeeded ok']),
     );
   });
 

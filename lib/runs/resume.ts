@@ -117,6 +117,7 @@ async function requeue(tx: Tx, { runId, actor, accepted, clearance, also }: Resu
   const next = {
     ...fresh,
     attempt: { increment: 1 },
+    note: actor.note || run.note,
     ...(startsOver && { plan: json(plannedAt(plan, steadyNow().toISOString())) }),
   };
   if (!(await moveRun(tx, runId, 'queued', next))) throw notResumable();
@@ -130,7 +131,12 @@ async function requeue(tx: Tx, { runId, actor, accepted, clearance, also }: Resu
   for (const key of [...unprovenStarts(run, plan), ...expired(run, plan)])
     await moveSteps(tx, { runId, key, from: ENDED }, 'pending', reset);
   if (accepted?.length) await accept(runId, accepted, tx);
-  await auditRun(tx, runId, { action: 'run.resume', details: acceptedDetails(accepted) }, actor);
+  await auditRun(
+    tx,
+    runId,
+    { action: 'run.resume', outcome: 'begun', details: acceptedDetails(accepted) },
+    actor,
+  );
   await releaseRun(tx, runId);
   await also?.(tx, runId);
 }

@@ -1,7 +1,7 @@
 import 'server-only';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
-import { Prisma } from '@/lib/platform/db/generated/client';
+import { Prisma, type Run } from '@/lib/platform/db/generated/client';
 import { emitRunEvent } from './events';
 import { storedHeading } from './stored-plan';
 import { runFrom, stepFrom } from './transitions';
@@ -113,9 +113,13 @@ async function noteDeployed(tx: Tx, runId: string): Promise<void> {
   });
 }
 
-/** Returns who requested a run. */
-export function requesterOf(run: { requestedBy: string; requestedById: string | null }): Actor {
-  return { userName: run.requestedBy, ...(run.requestedById ? { userId: run.requestedById } : {}) };
+/** Returns who requested a run, with its note. */
+export function requesterOf({
+  requestedBy,
+  requestedById,
+  note,
+}: Pick<Run, 'requestedBy' | 'requestedById' | 'note'>): Actor {
+  return { userName: requestedBy, ...(requestedById && { userId: requestedById }), ...(note && { note }) };
 }
 
 /** Adds the audit row of what a run has done to its cluster, in the name of its requester. */
@@ -127,7 +131,8 @@ export async function auditRunEffect(
 ): Promise<void> {
   const run = await tx.run.findUniqueOrThrow({
     where: { id: runId },
-    select: { requestedBy: true, requestedById: true, clusterId: true, cluster: { select: { name: true } } },
+    omit: { plan: true },
+    include: { cluster: { select: { name: true } } },
   });
   await writeAudit(tx, requesterOf(run), {
     action,
@@ -136,7 +141,7 @@ export async function auditRunEffect(
   });
 }
 
-/** Adds the audit row of a run's change, by its requester unless someone else is named. */
+/** Adds the audit row of a run's change, by its requester unless someone else is named. It has the run's note, unless the actor gives one. */
 export async function auditRun(tx: Tx, runId: string, record: AuditRecord, actor?: Actor): Promise<void> {
   const run = await tx.run.findUniqueOrThrow({
     where: { id: runId },
@@ -146,6 +151,6 @@ export async function auditRun(tx: Tx, runId: string, record: AuditRecord, actor
   await writeAudit(tx, actor ?? requesterOf(run), {
     ...about('cluster', run.clusterId, run.cluster.name),
     ...record,
-    details: { runId, kind: run.kind, title, ...record.details },
+    details: { runId, kind: run.kind, title, ...(run.note && { note: run.note }), ...record.details },
   });
 }

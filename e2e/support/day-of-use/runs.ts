@@ -53,7 +53,7 @@ export async function seedRuns(day: Day): Promise<void> {
       data: steps.map((step, position) => ({ ...step, ...outcome, runId, position, attempt: 1 })),
     });
     const details = { runId, kind, title };
-    audit(day, startedAt, actor, { action: 'run.create', details });
+    audit(day, startedAt, actor, { action: 'run.create', outcome: 'begun', details });
     audit(day, endedAt, actor, {
       action: `run.${status}`,
       outcome: status === 'failed' ? status : 'ok',

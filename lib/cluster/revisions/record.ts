@@ -7,6 +7,7 @@ import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { json } from '@/lib/runs/store';
+import { auditedEdits } from './audited-edits';
 import { nextSpec } from './next-spec';
 import { revisionOf, type StoredRevision } from './store';
 import { forgetView } from './view';
@@ -87,19 +88,21 @@ export async function recordApplied(revisionId: string, restart: readonly string
 }
 
 async function record(tx: Tx, revision: StoredRevision, restart: readonly string[]): Promise<Text[]> {
-  const { id, clusterId, number, documents, author, authorId, changes } = revision;
+  const { id, clusterId, number, documents, author, authorId, changes, runId } = revision;
   const at = new Date();
   await tx.configRevision.update({ where: { id }, data: { status: 'applied', appliedAt: at } });
   const notes = await keepSpecInStep(tx, clusterId, documents);
   await markForRestart(tx, clusterId, number, restart);
   const { name } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
+  const run = runId ? await tx.run.findUnique({ where: { id: runId }, select: { note: true } }) : null;
   await writeAudit(
     tx,
-    { userName: author, ...(authorId ? { userId: authorId } : {}) },
+    { userName: author, note: run?.note, ...(authorId ? { userId: authorId } : {}) },
     {
       action: 'config.apply',
       ...about('cluster', clusterId, name),
       details: { revision: number, documents: changes.map(({ key }) => key), restart: [...restart] },
+      change: auditedEdits(changes),
     },
   );
   return notes;

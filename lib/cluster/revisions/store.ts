@@ -163,11 +163,11 @@ export interface NewRevision
   appliedAt?: Date;
 }
 
-/** Stores a revision in the caller's transaction. A concurrently used number fails as a unique violation. */
+/** Stores a revision in the caller's transaction, by default with the actor's note. A concurrently used number fails as a unique violation. */
 export async function storeRevision(
   tx: Pick<Tx, 'configRevision'>,
-  { documents, changes, restart, revertOf, ...rest }: NewRevision,
-  { userName, userId }: Actor,
+  { documents, changes, restart, revertOf, note, ...rest }: NewRevision,
+  actor: Actor,
 ): Promise<void> {
   await tx.configRevision.create({
     data: {
@@ -177,8 +177,9 @@ export async function storeRevision(
       changes: json(changes),
       restart: json(restart),
       revertOf: revertOf ?? null,
-      author: userName,
-      authorId: userId ?? null,
+      note: note || actor.note,
+      author: actor.userName,
+      authorId: actor.userId ?? null,
     },
   });
 }

@@ -15,10 +15,11 @@ export async function holdCopy(
   replaced: string,
   dataDir: string,
   choose: ChooseAdministrator,
+  note?: string,
 ): Promise<Held> {
   const sql = beginSqlite(copy);
   try {
-    await recordCommand(sql, 'restore');
+    await recordCommand(sql, 'restore', note);
     await sql.commit();
   } finally {
     await sql.close();

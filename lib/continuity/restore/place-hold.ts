@@ -123,7 +123,7 @@ async function hold(
   };
   await putSetting(sql, HOLD_SETTING, record);
   await sql.run(
-    "UPDATE AuditEntry SET details = ? WHERE id = (SELECT max(id) FROM AuditEntry WHERE action = 'deck.restore')",
+    "UPDATE AuditEntry SET details = json_patch(coalesce(details, '{}'), ?) WHERE id = (SELECT max(id) FROM AuditEntry WHERE action = 'deck.restore')",
     [JSON.stringify({ backup: backupAt, carriedOver: carried })],
   );
   // Unfinished sign-ins and unlocks may have been ended after the backup.

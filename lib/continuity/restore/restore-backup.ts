@@ -57,14 +57,18 @@ interface RestoreOptions {
   choose?: ChooseAdministrator;
   /** The administrator's saved copy of the key. */
   key?: Buffer | undefined;
+  note?: string | undefined;
 }
 
 /** Prepares the unpacked database; returns its key mark and its uploaded packages. */
-async function prepare(file: string): Promise<{ mark: string | undefined; uploads: Upload[] }> {
+async function prepare(
+  file: string,
+  note: string | undefined,
+): Promise<{ mark: string | undefined; uploads: Upload[] }> {
   const sql = beginSqlite(file);
   try {
     // Sessions that were ended after the backup must not come back.
-    await recordCommand(sql, 'restore');
+    await recordCommand(sql, 'restore', note);
     const uploads = await sql.all<Upload>("SELECT fileName, sha256 FROM Package WHERE source = 'upload'");
     // The backup may be older than this table.
     if ((await sql.all("SELECT 1 FROM sqlite_master WHERE name = 'PluginFile'")).length > 0)
@@ -164,7 +168,7 @@ export async function restoreBackup(
     const database = path.join(scratch, 'deck.db');
     const key = path.join(scratch, 'key');
     missingMigrations(database, migrationsIn(path.join(options.root, 'prisma/migrations')));
-    const { mark, uploads } = await prepare(database);
+    const { mark, uploads } = await prepare(database, options.note);
     const keyFile = keyFileOf(dataDir);
     const present = readKey(keyFile);
     const chosen = chooseKey(mark, { keyFile, inBackup: readKey(key), given: options.key });

@@ -117,7 +117,7 @@ test('pagination neither skips nor repeats rows with the same timestamp while ro
     const title = { en: 'a', zh: 'a' };
     await db().run.create({ data: { ...run, plan: { title } } });
     await db().alert.create({ data: { ...alert, message: title } });
-    const entry = { userName: 'anna', action: 'run.create', outcome: 'ok' };
+    const entry = { userName: 'anna', action: 'run.create', outcome: 'begun' };
     await db().auditEntry.create({ data: { ...entry, objectType: 'cluster', objectId: clusterId } });
   };
   for (let n = 0; n < 4; n++) await add();

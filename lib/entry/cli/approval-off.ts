@@ -29,7 +29,7 @@ export async function approvalOff({ argument: name, flags, locale }: Invocation)
   const cluster = await db().cluster.findUnique({ where: { name }, select: { id: true } });
   if (!cluster)
     throw new UsageError({ en: `There is no cluster ${show(name)}.`, zh: `集群 ${show(name)} 不存在。` });
-  const actor = localActor('approval-off');
+  const actor = localActor('approval-off', flags);
   const done = {
     en: `Second approval is off for ${name}. Deck has audited this and queued a message to the alert channels. Turn it on again under Maintenance → Change control.`,
     zh: `已关闭 ${name} 的双人审批。此操作已记入审计日志，并将通知各告警渠道。请在“运维 → 变更管控”中重新启用。`,

@@ -32,7 +32,7 @@ export async function confirmSavedKey({ flags, locale }: Invocation): Promise<nu
   keepOwner(dataDir);
   process.env.DECK_DATA = dataDir;
   const copy = await readCopy(keyFileOf(dataDir), locale);
-  const id = await confirmKey({ copy }, localActor('confirm-key'));
+  const id = await confirmKey({ copy }, localActor('confirm-key', flags));
   const notes: Text[] = [
     {
       en: `Your copy of key ${id} is correct. New backups leave the key out, so you need that copy to restore Deck on another machine.`,

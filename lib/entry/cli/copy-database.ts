@@ -31,7 +31,7 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
         zh: `PostgreSQL 数据库中的原有数据已备份到 ${file}。`,
       }[locale],
     );
-    held = await holdCopy(copy, file, dataDir, administratorChooser({ flags, locale }));
+    held = await holdCopy(copy, file, dataDir, administratorChooser({ flags, locale }), flags.note);
   };
   const { tables, missingPackages } = await copyToPostgresql(dataDir, {
     root: appDir,

@@ -67,7 +67,7 @@ export async function createAdmin({ argument: name, flags, locale }: Invocation)
   keepOwner(dataDir);
   process.env.DECK_DATA = dataDir;
   if (!(await prepareDatabase(dataDir))) return 1;
-  const actor = localActor('create-admin');
+  const actor = localActor('create-admin', flags);
   const attempt = { action: 'user.create-first', objectType: 'user', objectName: name } as const;
   const { secret } = await auditingRefusal(actor, attempt, async () => {
     await requireNoUser();

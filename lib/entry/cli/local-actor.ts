@@ -1,5 +1,6 @@
 import { hostname, userInfo } from 'node:os';
 import type { Actor } from '@/lib/platform/audit/write';
+import type { Flags } from './usage';
 
 /** A container may run under an id that has no name. */
 function systemUser(): string {
@@ -11,6 +12,7 @@ function systemUser(): string {
 }
 
 /** Returns who ran a command on Deck's server, for the audit log. */
-export const localActor = (command: string): Actor => ({
+export const localActor = (command: string, { note }: Flags): Actor => ({
   userName: `${command} (command line, ${systemUser()} on ${hostname()})`,
+  ...(note && { note }),
 });

@@ -26,14 +26,14 @@ export async function resetPassword({ argument: name, flags, locale }: Invocatio
   if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
   const attempt = { action: 'user.update', objectType: 'user', objectName: show(name) } as const;
-  await auditingRefusal(localActor('reset-password'), attempt, async () => {
+  await auditingRefusal(localActor('reset-password', flags), attempt, async () => {
     const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
     if (!user)
       throw new UsageError({ en: `There is no user ${show(name)}.`, zh: `用户 ${show(name)} 不存在。` });
     const password = await newPassword(locale);
     await updateUser(
       { id: user.id, password, disabled: false },
-      { userName: 'reset-password (command line)' },
+      { userName: 'reset-password (command line)', note: flags.note },
     );
   });
   const done = {

@@ -45,6 +45,7 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
       root: appDir,
       key: flags['key-file'] === undefined ? undefined : await keyIn(flags['key-file']),
       force: flags.force,
+      note: flags.note,
       choose: administratorChooser({ flags, locale }),
     },
   );

@@ -16,6 +16,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
   const { values, unreadable, retried, backup, keyId, oldKeyFile, scrubError } = await rotateKey(dataDir, {
     force: flags.force,
     root: appDir,
+    note: flags.note,
   });
   const notes = [
     {

@@ -1,6 +1,7 @@
 import 'server-only';
 import { lintContext } from '@/lib/cluster/records/lint-draft';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { auditedEdits } from '@/lib/cluster/revisions/audited-edits';
 import { editedCopies } from '@/lib/cluster/revisions/copies';
 import { isGroupKey } from '@/lib/cluster/revisions/documents';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
@@ -126,6 +127,7 @@ async function record({ cluster, inEffect }: Present, note: string, actor: Actor
       action: 'config.drift-adopt',
       ...about('cluster', clusterId, cluster.name),
       details: { revision: number, documents: diffs.map(({ key }) => key) },
+      change: auditedEdits(diffs),
     });
     return number;
   });

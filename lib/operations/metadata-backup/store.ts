@@ -55,7 +55,7 @@ const record: BackupStore['record'] = async (backup) => {
   await db().$transaction(async (tx) => {
     const run = await tx.run.findUniqueOrThrow({
       where: { id: runId },
-      select: { requestedBy: true, requestedById: true },
+      select: { requestedBy: true, requestedById: true, note: true },
     });
     const who = { createdBy: run.requestedBy, createdById: run.requestedById };
     const data = {
@@ -64,7 +64,7 @@ const record: BackupStore['record'] = async (backup) => {
       kind,
       consistency,
       version,
-      note,
+      note: note || run.note,
       places: json(places),
       sizeBytes,
       ...(at && { createdAt: new Date(at) }),

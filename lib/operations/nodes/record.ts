@@ -7,6 +7,7 @@ import {
   storeLayout,
   storeMembers,
 } from '@/lib/cluster/records/resolve-cluster';
+import { auditedEdits } from '@/lib/cluster/revisions/audited-edits';
 import { nextSpec } from '@/lib/cluster/revisions/next-spec';
 import { markForRestart } from '@/lib/cluster/revisions/record';
 import { lastApplied, nextNumber, revisionOf, storeRevision } from '@/lib/cluster/revisions/store';
@@ -58,7 +59,7 @@ async function store(
 ): Promise<number> {
   const run = await tx.run.findUniqueOrThrow({
     where: { id: runId },
-    select: { requestedBy: true, requestedById: true },
+    select: { requestedBy: true, requestedById: true, note: true },
   });
   const number = await nextNumber(tx, clusterId);
   const made = { clusterId, number, kind: 'setup' as const, note, runId, revertOf, appliedAt: new Date() };
@@ -69,6 +70,7 @@ async function store(
     action: 'cluster.change-nodes',
     ...about('cluster', clusterId, after.name),
     details: { ...auditedChange(before.spec, nodeChange), revision: number, runId, revertOf, gone },
+    change: auditedEdits(revision.changes),
   });
   return number;
 }

@@ -70,8 +70,8 @@ export const sentences = {
   'backup.verify': { en: 'Verify backup {backup} on {address}', zh: '校验 {address} 上的备份 {backup}' },
   'change.approve': { en: 'Approve “{title}”', zh: '批准“{title}”' },
   'change.blocked': {
-    en: '“{title}” was due to start, but an error prevented it',
-    zh: '“{title}”已到开始时间，但因出错未能开始',
+    en: '“{title}” cannot go ahead as requested',
+    zh: '“{title}”无法按申请执行',
   },
   'change.emergency': {
     en: 'Turn off second approval for {name} from Deck’s host, without a second user',

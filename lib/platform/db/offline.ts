@@ -15,11 +15,14 @@ export async function storedKeyMark(sql: PlainSql): Promise<string | undefined> 
 export const storedNow = (): string => new Date().toISOString().replace('Z', '+00:00');
 
 /** Signs everybody out and adds the command's audit row. */
-export async function recordCommand(sql: PlainSql, command: 'restore' | 'rotate-key'): Promise<void> {
+export async function recordCommand(
+  sql: PlainSql,
+  command: 'restore' | 'rotate-key',
+  note: string | undefined,
+): Promise<void> {
   await sql.run('DELETE FROM "Session"');
-  await sql.run(`INSERT INTO "AuditEntry" (at, "userName", action, outcome) VALUES (?, ?, ?, 'ok')`, [
-    storedNow(),
-    `${command} (command line)`,
-    `deck.${command}`,
-  ]);
+  await sql.run(
+    `INSERT INTO "AuditEntry" (at, "userName", action, outcome, details) VALUES (?, ?, ?, 'ok', ?)`,
+    [storedNow(), `${command} (command line)`, `deck.${command}`, note ? JSON.stringify({ note }) : null],
+  );
 }

@@ -76,7 +76,7 @@ const unreadableError = (locations: string[]) =>
  */
 export async function rotateKey(
   dataDir: string,
-  { force = false, root = process.cwd() } = {},
+  { force = false, root = process.cwd(), note = '' } = {},
 ): Promise<Rotation> {
   const file = keyFileOf(dataDir);
   const sql = await beginPlainSql(dataDir);
@@ -94,7 +94,7 @@ export async function rotateKey(
     ]);
     // These rows are found by a hash under the old key.
     const retried = await sql.run('DELETE FROM "RejectedLogin"');
-    await recordCommand(sql, 'rotate-key');
+    await recordCommand(sql, 'rotate-key', note);
     const oldKeyFile = keepKey(file, from);
     stageKey(file, to);
     await sql.commit();

@@ -2,6 +2,7 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { type Job, type Round, startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
+import type { AuditEntry } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { syslogAdvice } from './advice';
 import { syslogFrame } from './format';
@@ -11,6 +12,12 @@ import { failureOf, sendFrames } from './transport';
 const BATCH = 1000;
 /** An entry that has no outcome after this long was interrupted and will never get one. */
 const UNFINISHED_MS = 86_400_000;
+
+/** The start of a run stays `begun`, because its end has an entry of its own. */
+const awaitsOutcome = ({ outcome, at, details }: AuditEntry): boolean =>
+  outcome === 'begun' &&
+  !(details as { runId?: string } | null)?.runId &&
+  Date.now() - at.getTime() < UNFINISHED_MS;
 
 const PAUSE_MS = { sent: 0, idle: 2000, failed: 10_000 };
 type Result = keyof typeof PAUSE_MS;
@@ -35,9 +42,7 @@ export async function forwardBatch(timeoutMs?: number): Promise<Result> {
     if (lastError !== row.lastError) await db().syslogReceiver.updateMany({ where, data: { lastError } });
     return 'failed';
   }
-  const unfinished = [...watched, ...fresh]
-    .filter(({ outcome, at }) => outcome === 'begun' && Date.now() - at.getTime() < UNFINISHED_MS)
-    .map(({ id }) => id);
+  const unfinished = [...watched, ...fresh].filter(awaitsOutcome).map(({ id }) => id);
   await db().syslogReceiver.updateMany({
     where,
     data: { sentId: fresh.at(-1)?.id ?? row.sentId, unfinished, lastSentAt: new Date(), lastError: null },

@@ -1,5 +1,5 @@
 import type { Locale, Text } from '@/lib/core/text';
-import { type Command, connectionFlags, type Flag, reviewFlags } from '@/lib/entry/cli/commands/command';
+import { type Command, connectionFlags, type Flag, runFlags } from '@/lib/entry/cli/commands/command';
 import { commands } from '@/lib/entry/cli/commands/table';
 import { flagHelp } from '@/lib/entry/cli/help/flag-help';
 import { placeholder } from '@/lib/entry/cli/help/pages';
@@ -20,8 +20,6 @@ const WORDS = {
   },
 } satisfies Record<string, Text>;
 
-const RUN_FLAGS: Flag[] = [...reviewFlags, 'no-wait'];
-
 function flagRow(flag: Flag, locale: Locale, own?: Text): string[] {
   const declared = FLAGS[flag];
   const short = 'short' in declared ? `-${declared.short}, ` : '';
@@ -34,7 +32,7 @@ const meanings = (rows: string[][], locale: Locale): string =>
 
 function section(command: Command, locale: Locale): string {
   const { name, summary, positionals = [], flags, flagHelp: own = {}, examples } = command;
-  const shared = flags.filter((flag) => RUN_FLAGS.includes(flag) && !own[flag]);
+  const shared = flags.filter((flag) => runFlags.includes(flag) && !own[flag]);
   const listed = [...new Set([...flags, ...(Object.keys(own) as Flag[])])].filter(
     (flag) => !shared.includes(flag),
   );
@@ -78,7 +76,7 @@ export function commandTables(locale: Locale): Record<string, string> {
   return {
     generalFlags: tableOf(['lang', 'help', 'version']),
     clientFlags: tableOf(['json', ...connectionFlags]),
-    runFlags: tableOf(RUN_FLAGS),
+    runFlags: tableOf(runFlags),
     client: group('client', locale),
     local: group('local', locale),
     server: group('server', locale),

@@ -3,22 +3,22 @@ import { createReadStream } from 'node:fs';
 import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { AppError, isDatabaseCode } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
+import type { Text } from '@/lib/core/text';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import type { Problem } from '@/lib/entry/api/schemas';
 import type { CommandScope } from '../advice/commands';
-import { tokenAdvice } from '../advice/token';
+import { expiryNote, tokenAdvice } from '../advice/token';
 import type { Connection } from './connection';
 import { EXIT, Failure, failure } from './failure';
+import { Retries } from './retries';
 import { notDeck, unreachable } from './wrong-address';
 
 /** A review inspects every host, and hosts that are down take their whole timeout. */
 const TIMEOUT_MS = { GET: 120_000, POST: 600_000 };
-const RETRY_DELAYS_MS = [500, 2000];
 const PAGE_SIZE = 500;
 
 interface Request {
@@ -74,19 +74,31 @@ function parsed(
   }
 }
 
+interface Options {
+  reviver?: Reviver | undefined;
+  /** Learns which cluster and run the requests are about. */
+  subject?: CommandScope;
+  /** Goes with every change. */
+  note?: string | undefined;
+  /** Gets what the user should know while the command runs. */
+  notify?(notice: Text): void;
+}
+
 /** The client of /api/v1. Its methods throw `Failure`. */
 export class Api {
   /** The ids of the clusters that the requests so far were about. */
   readonly touched = new Set<string>();
+  readonly retries: Retries;
+  private readonly subject: CommandScope;
+  private hasToldOfExpiry = false;
 
   constructor(
     private readonly connection: Connection,
-    private readonly reviver?: Reviver,
-    /** Learns which cluster and run the requests are about. */
-    private readonly subject: CommandScope = {},
-    /** Called once, if Deck says that the token expires soon. `at` is in ms since 1970. */
-    private onNearExpiry?: (at: number) => void,
-  ) {}
+    private readonly options: Options = {},
+  ) {
+    this.retries = new Retries(options.notify);
+    this.subject = options.subject ?? {};
+  }
 
   /** Returns the address of one of the console's pages. */
   page(path: string): string {
@@ -94,18 +106,25 @@ export class Api {
   }
 
   get<T>(path: string): Promise<T> {
-    return this.retried({ method: 'GET', path });
+    return this.retries.run(() => this.send({ method: 'GET', path }));
   }
 
-  /** Only a request with an idempotency key is retried. */
+  /** Posts a request that only reads, such as a review. */
+  query<T>(path: string, body: object = {}): Promise<T> {
+    return this.retries.run(() => this.send({ method: 'POST', path, body }), true);
+  }
+
+  /** Makes a change. Only one with an idempotency key is retried. */
   post<T>(path: string, body: object = {}, key?: string): Promise<T> {
-    const request = { method: 'POST', path, body, key } as const;
-    return key ? this.retried(request) : this.send(request);
+    const request = { method: 'POST', path, body: { ...body, note: this.options.note }, key } as const;
+    return key ? this.retries.run(() => this.send(request)) : this.send(request);
   }
 
   /** Streams a file. It is retried, because Deck stores the same file only once. */
-  upload<T>(path: string, file: Upload): Promise<T> {
-    return this.retried({ method: 'POST', path, file });
+  upload<T>(path: string, name: string, file: Upload): Promise<T> {
+    const { note } = this.options;
+    const query = `name=${encodeURIComponent(name)}${note ? `&note=${encodeURIComponent(note)}` : ''}`;
+    return this.retries.run(() => this.send({ method: 'POST', path: `${path}?${query}`, file }));
   }
 
   /** Reads the pages of a list until it ends, or has given `most` items. */
@@ -161,36 +180,25 @@ export class Api {
     throw failure(error, EXIT.usage);
   }
 
-  private async retried<T>(request: Request): Promise<T> {
-    for (const delay of RETRY_DELAYS_MS) {
-      try {
-        return await this.send(request);
-      } catch (error) {
-        if (!(error instanceof Failure && error.transient)) throw error;
-        await sleep(delay);
-      }
-    }
-    return this.send(request);
-  }
-
   private async send<T>(request: Request): Promise<T> {
     const { url } = this.connection;
     const { response, body } = await this.exchange(request).catch((error: NodeJS.ErrnoException) => {
       throw unreachable(url, error);
     });
     const status = response.statusCode ?? 0;
-    const value = parsed(body, this.reviver);
+    const value = parsed(body, this.options.reviver);
     const clusterId = /^\/clusters\/([\w-]+)/.exec(request.path)?.[1] ?? value?.clusterId;
     if (clusterId) this.touched.add(clusterId);
     this.subject.run = /^\/runs\/([\w-]+)/.exec(request.path)?.[1] ?? this.subject.run;
     this.subject.cluster = value?.clusterName ?? this.subject.cluster;
-    if (status < 300 && typeof value === 'object') return value as T;
-    throw this.rejection(response, value?.error);
+    if (status >= 300 || typeof value !== 'object') throw this.rejection(response, value?.error);
+    this.retries.hasAnswered = true;
+    return value as T;
   }
 
   private rejection(response: IncomingMessage, error: Partial<Problem> | undefined): Failure {
     const status = response.statusCode ?? 0;
-    if (!error?.code || !error.text) return notDeck(this.connection.url, response);
+    if (!error?.code || !error.text) return notDeck(this.connection.url, response, this.retries.hasAnswered);
     const problem = error as Problem;
     const shown = status === 401 ? tokenAdvice(problem, this.connection.source) : problem;
     return new Failure(problem, exitCodeOf(status, problem.code), status > 500, shown);
@@ -230,9 +238,9 @@ export class Api {
     // From here on, reading the response reports the same error.
     sent.on('error', () => {});
     const expiry = Date.parse(String(response.headers['token-expires']));
-    if (expiry) {
-      this.onNearExpiry?.(expiry);
-      this.onNearExpiry = undefined;
+    if (expiry && !this.hasToldOfExpiry) {
+      this.options.notify?.(expiryNote(expiry, this.connection.source));
+      this.hasToldOfExpiry = true;
     }
     return { sent, response };
   }

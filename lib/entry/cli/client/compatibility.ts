@@ -66,7 +66,7 @@ export const compatibility: ClientCommand = async (name, { api, out, flags }) =>
     en: 'Running Deck’s read-only queries on each role…',
     zh: '正在各角色的节点上执行 Deck 的只读查询……',
   });
-  const { report } = await api.post<{ report: SharedReport & { queries: QueryReport } }>(
+  const { report } = await api.query<{ report: SharedReport & { queries: QueryReport } }>(
     `/clusters/${id}/compatibility/report`,
   );
   printQueries(report.queries, out);

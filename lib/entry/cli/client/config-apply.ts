@@ -76,7 +76,7 @@ async function recordApplied(directory: string, context: Context, succeeded: boo
 /** Makes the cluster's files equal to the directory's, or changes nothing. */
 export async function apply(directory: string, context: Context): Promise<number> {
   const { out, flags } = context;
-  const { restart = 'later', online, note } = flags;
+  const { restart = 'later', online } = flags;
   if (restart !== 'later' && restart !== 'rolling')
     throw new UsageError({
       en: '--restart must be later or rolling',
@@ -86,7 +86,7 @@ export async function apply(directory: string, context: Context): Promise<number
   reportDifferences(comparison, context);
   refuseStale(comparison);
   const documents = comparison.files.filter(({ same }) => !same).map(documentOf);
-  const input = { documents, restart, online, note };
+  const input = { documents, restart, online };
   const outcome =
     documents.length === 0
       ? { exitCode: EXIT.ok }

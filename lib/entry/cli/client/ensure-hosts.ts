@@ -109,7 +109,7 @@ export async function retryRejected(readHosts: () => Promise<WantedHost[]>, cont
   for (const [at, found] of (await findHosts(wanted, context)).entries()) {
     if (!found || !logins.some(({ targetId }) => targetId === found.id)) continue;
     const retryLogin = await isOwnLogin(found, wanted[at]?.login, context);
-    const host = await api.post<Host>(`/hosts/${found.id}/check`, { retryLogin });
+    const host = await api.query<Host>(`/hosts/${found.id}/check`, { retryLogin });
     if (host.lastError) throw new Failure(host.lastError, EXIT.rejected);
     out.progress(signedIn(host));
   }
@@ -150,7 +150,7 @@ async function signIn(
     // The change of a login has already made its one attempt.
     const isAsked = flags['retry-login'] && host.credentialId === credentialId;
     const retryLogin = isAsked && (await isOwnLogin(host, login, context));
-    host = await api.post<Host>(`${path}/check`, { retryLogin });
+    host = await api.query<Host>(`${path}/check`, { retryLogin });
   }
   const problem = host.lastError;
   if (!problem) {
@@ -161,7 +161,7 @@ async function signIn(
   if (host.credentialId !== credentialId && before.checkedAt && !before.lastError)
     await api
       .post(path, { credentialId })
-      .then(() => api.post(`${path}/check`))
+      .then(() => api.query(`${path}/check`))
       .catch((error: Failure) => out.problem(error.problem));
   const isRejected = ['SSH-AUTH', 'SSH-SUDO-PASSWORD'].includes(problem.code);
   const where = isShared ? out.t({ en: 'in the web console', zh: '在 Web 控制台中' }) : loginHint;

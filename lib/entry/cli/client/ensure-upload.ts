@@ -116,7 +116,7 @@ export async function ensureUpload(
     shownAt = performance.now();
     out.progress(`  ${Math.floor((bytes / size) * 100)}%`);
   };
-  const { id } = await api.upload<{ id: string }>(`${list}/upload?name=${encodeURIComponent(name)}`, {
+  const { id } = await api.upload<{ id: string }>(`${list}/upload`, name, {
     path,
     size,
     onProgress,

@@ -8,14 +8,12 @@ import type { DryRun, Review } from '@/lib/entry/api/requests/operation-schemas'
 import type { Run } from '@/lib/entry/api/requests/run-schemas';
 import { needsRollback } from '@/lib/state/upgrade-advice';
 import type { Context } from './context';
-import { EXIT, Failure } from './failure';
-import { explainingInterrupt, requestStays, runContinues } from './interrupt';
+import { EXIT } from './failure';
+import { deadlineOf, explainingInterrupt, requestStays, runContinues } from './interrupt';
 import { openWaits, waitNews } from './waits';
 
 const POLL_MS = 1000;
 const PROGRESS_MS = 15_000;
-/** Long enough for Deck to restart, or for its standby to take over. */
-const OUTAGE_MS = 120_000;
 
 /** How far a start got. All but `exitCode` is the JSON result. */
 export interface Outcome {
@@ -26,9 +24,6 @@ export interface Outcome {
   dryRun?: DryRun;
 }
 
-const deadlineOf = ({ flags }: Context): number =>
-  performance.now() + Number(flags.timeout ?? Infinity) * 1000;
-
 /** Reads `path` until `isOver` or the deadline, and returns the last value. */
 async function poll<T>(
   path: string,
@@ -36,15 +31,10 @@ async function poll<T>(
   deadline: number,
   isOver: (value: T) => boolean,
 ): Promise<T> {
-  for (let answeredAt = -Infinity; ; await sleep(POLL_MS)) {
-    try {
-      const value = await api.get<T>(path);
-      if (isOver(value) || performance.now() >= deadline) return value;
-      answeredAt = performance.now();
-    } catch (error) {
-      const giveUp = performance.now() >= Math.min(deadline, answeredAt + OUTAGE_MS);
-      if (giveUp || !(error instanceof Failure && error.transient)) throw error;
-    }
+  api.retries.outlastOutages(deadline);
+  for (; ; await sleep(POLL_MS)) {
+    const value = await api.get<T>(path);
+    if (isOver(value) || performance.now() >= deadline) return value;
   }
 }
 

@@ -81,7 +81,7 @@ export async function scanKey(
   { api }: Context,
 ): Promise<ScannedKey> {
   const { listed, revoked } = knownKeys(knownHosts, host);
-  const scan = (expected: string[]) => api.post<HostKey>(`/hosts/${host.id}/key/scan`, { expected });
+  const scan = (expected: string[]) => api.query<HostKey>(`/hosts/${host.id}/key/scan`, { expected });
   // known_hosts never replaces a pinned key, because many pipelines fill it with ssh-keyscan.
   const known = host.hostKey ? [host.hostKey] : listed;
   const names = [locationOf(host), `${host.address}:${host.port}`, host.name].map((each) =>

@@ -1,12 +1,28 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Text } from '@/lib/core/text';
 import type { Context } from './context';
+import { EXIT, Failure } from './failure';
+import { isOutage } from './retries';
 
-/** If Ctrl-C interrupts `work`, prints what becomes of it. The innermost call speaks. */
+/** Returns when --timeout ends a wait that begins now. */
+export const deadlineOf = ({ flags }: Context): number =>
+  performance.now() + Number(flags.timeout ?? Infinity) * 1000;
+
+function withAdvice({ problem }: Failure, lines: Text[], exitCode: number): Failure {
+  const all = [...(problem.remedy ? [problem.remedy] : []), ...lines];
+  const remedy = { en: all.map(({ en }) => en).join('\n'), zh: all.map(({ zh }) => zh).join('\n') };
+  return new Failure({ ...problem, remedy }, exitCode);
+}
+
+/**
+ * If Ctrl-C or an outage interrupts `work`, says what goes on in Deck. The innermost call speaks. `lostCode` replaces
+ * the exit code of a lost connection.
+ */
 export async function explainingInterrupt<T>(
-  { out }: Context,
+  { api, out }: Context,
   lines: () => Text[],
   work: () => Promise<T>,
+  lostCode: number = EXIT.unfinished,
 ): Promise<T> {
   const onInterrupt = (): void => {
     for (const line of ['', ...lines()]) out.progress(line);
@@ -19,6 +35,9 @@ export async function explainingInterrupt<T>(
   process.prependListener('SIGINT', onInterrupt);
   try {
     return await work();
+  } catch (error) {
+    if (!isOutage(error) || !api.retries.hasAnswered) throw error;
+    throw withAdvice(error, lines(), error.exitCode === EXIT.noAccess ? lostCode : error.exitCode);
   } finally {
     process.off('SIGINT', onInterrupt);
   }
@@ -63,9 +82,13 @@ const MAY_START: Text = {
 };
 
 /** Posts a request that starts a run. Deck checks the hosts before it responds, and goes on without the client. */
-export const postStart = <T>(context: Context, path: string, body: object, key?: string): Promise<T> =>
-  explainingInterrupt(
+export function postStart<T>(context: Context, path: string, body: object, key?: string): Promise<T> {
+  const { api } = context;
+  api.retries.outlastOutages(deadlineOf(context));
+  return explainingInterrupt(
     context,
     () => [MAY_START],
-    () => context.api.post<T>(path, body, key),
+    () => api.post<T>(path, body, key),
+    EXIT.noAccess,
   );
+}

@@ -1,6 +1,5 @@
 import { instantOf, readDate } from '@/lib/core/input/typed-date';
 import type { Locale } from '@/lib/core/text';
-import { expiryNote } from '../advice/token';
 import { resolve } from '../commands/resolve';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
@@ -51,9 +50,12 @@ export async function runClient(words: string[], given: Flags, locale: Locale): 
     if (flags['fail-on-warning']) success = EXIT.problem;
   };
   const takesStartTime = command.flags.includes('start-at');
-  const api = new Api(connection, takesStartTime ? undefined : withoutStartTime, out.subject, (at) =>
-    out.progress(expiryNote(at, connection.source)),
-  );
+  const api = new Api(connection, {
+    reviver: takesStartTime ? undefined : withoutStartTime,
+    subject: out.subject,
+    note: flags.note,
+    notify: (notice) => out.progress(notice),
+  });
   const context = { api, out, flags, args, onWarning };
   const code = await (await command.load())(argument, context).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error;

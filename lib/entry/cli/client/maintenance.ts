@@ -33,7 +33,7 @@ async function idOf(host: string, { api }: Context): Promise<string> {
 async function reviewed(path: string, request: object, { api, out, flags }: Context): Promise<HostReview> {
   const deadline = performance.now() + Number(flags.timeout ?? PATIENCE_S) * 1000;
   for (let told = ''; ; await sleep(5000)) {
-    const review = await api.post<HostReview>(`${path}/review`, { ...request, startAt: flags['start-at'] });
+    const review = await api.query<HostReview>(`${path}/review`, { ...request, startAt: flags['start-at'] });
     const cause = review.clusters
       .flatMap((each) => each.review.findings)
       .find(({ rule }) => PASSING.includes(rule));

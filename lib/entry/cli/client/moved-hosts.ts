@@ -40,7 +40,7 @@ async function movesOf(
     const viaId = via
       ? hostIn(all, { address: via })?.id
       : absent.find((host) => clusterOf(host, cluster))?.viaId;
-    const { hosts } = await context.api.post<{ hosts: { id: string; respondsAtStoredAddress: boolean }[] }>(
+    const { hosts } = await context.api.query<{ hosts: { id: string; respondsAtStoredAddress: boolean }[] }>(
       '/hosts/recognise',
       { address, port, viaId },
     );
@@ -117,7 +117,7 @@ export async function followMovedHosts(wanted: WantedHost[], context: Context): 
   }
   const review =
     moves.some(({ host, to }) => ![host.address, host.nodeAddress].includes(to.address)) &&
-    (await api.post<{ findings: { rule: string }[] }>(`/clusters/${cluster.id}/operations/rescan/review`, {
+    (await api.query<{ findings: { rule: string }[] }>(`/clusters/${cluster.id}/operations/rescan/review`, {
       input: {},
     }));
   if (!review || review.findings.some(({ rule }) => rule === 'RESCAN-NOTHING')) {

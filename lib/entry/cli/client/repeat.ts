@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context } from './context';
 import { Failure } from './failure';
+import { tryingAgain } from './retries';
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
@@ -28,8 +29,7 @@ export async function repeat(
         outage = undefined;
       } catch (error) {
         if (!(error instanceof Failure && error.transient)) throw error;
-        const { en, zh } = error.problem.text;
-        if (!outage) out.progress({ en: `${en} Trying again…`, zh: `${zh}正在重试……` });
+        if (!outage) out.progress(tryingAgain(error));
         outage = error;
       }
       await sleep(pauseMs, undefined, { signal }).catch(() => undefined);

@@ -20,7 +20,6 @@ import { postStart } from './interrupt';
 export const idempotencyKey = (flags: Flags): string => flags['idempotency-key'] ?? randomUUID();
 
 export const startOptions = (flags: Flags): StartOptions => ({
-  note: flags.note,
   startAt: flags['start-at'],
   overrideReason: flags['override-freeze'],
 });
@@ -81,7 +80,7 @@ export async function previewSteps(
   { api, out, flags }: Context,
 ): Promise<Outcome> {
   if (review.blocked) return { review, exitCode: EXIT.rejected };
-  const dryRun = await api.post<DryRun>(`${path}/dry-run`, { input });
+  const dryRun = await api.query<DryRun>(`${path}/dry-run`, { input });
   const printChecks = (checks: Text[]): void => {
     if (checks.length > 0) out.line(`[check] ${out.t(checks.reduce(joinTexts))}`);
   };
@@ -137,7 +136,7 @@ export async function requestReview(
     if (process.stderr.isTTY && !out.json) out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
   }, SLOW_REVIEW_MS);
   try {
-    return await api.post<Review>(`${path}/review`, { ...request, startAt: flags['start-at'] });
+    return await api.query<Review>(`${path}/review`, { ...request, startAt: flags['start-at'] });
   } finally {
     clearTimeout(timer);
   }

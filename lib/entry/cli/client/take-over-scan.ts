@@ -81,7 +81,7 @@ export async function scan(hostIds: string[], context: Context): Promise<Discove
   const applied = new Set<string>();
   out.progress({ en: 'Scanning the hosts…', zh: '正在扫描主机…' });
   for (;;) {
-    const discovery = await api.post<Discovery>('/take-over/discover', { hostIds });
+    const discovery = await api.query<Discovery>('/take-over/discover', { hostIds });
     const [found, other] = candidatesIn(discovery, context);
     if (!flags.repair || other) return discovery;
     const [repair] = (found ?? discovery).findings.flatMap(({ repair: each }) =>

@@ -99,7 +99,7 @@ async function repeat(cluster: Managed, wanted: WantedHost[], context: Context):
 async function reviewAndStart(input: object, context: Context): Promise<number> {
   const { api, out, flags } = context;
   const review = await api
-    .post<TakeOverReview>('/take-over/review', { ...input, retryLogin: flags['retry-login'] })
+    .query<TakeOverReview>('/take-over/review', { ...input, retryLogin: flags['retry-login'] })
     .catch((error: Failure) => {
       if (error.problem?.code !== 'TAKE-PASSWORD') throw error;
       throw new Failure(

@@ -1,8 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { AppError } from '@/lib/core/errors';
+import { gatewayError } from '@/lib/core/http/gateway-error';
 import type { Text } from '@/lib/core/text';
 import { addressOf } from './connection';
-import { EXIT, type Failure, failure } from './failure';
+import { EXIT, Failure, failure } from './failure';
 
 const UNTRUSTED = /CERT|SELF_SIGNED|UNABLE_TO_(VERIFY|GET)/;
 /** What OpenSSL's versions say when the reply to a handshake is not TLS. */
@@ -49,34 +50,42 @@ export function unreachable(url: URL, error: NodeJS.ErrnoException): Failure {
   return failure(untrusted, EXIT.noAccess);
 }
 
-function remedyFor(url: URL, { statusCode, headers }: IncomingMessage): Text {
-  if (statusCode === 413)
-    return {
-      en: 'Raise the limit on request size in the proxy in front of Deck, such as client_max_body_size in nginx.',
-      zh: '请调大 Deck 前端代理的请求大小上限，例如 nginx 的 client_max_body_size。',
-    };
+/** Returns how to correct the address, if the response shows a mistake in it. */
+function correction(url: URL, { statusCode = 0, headers }: IncomingMessage): Text | undefined {
   const target = URL.parse(headers.location ?? '');
   if (url.protocol === 'http:' && target?.protocol === 'https:' && target.hostname === url.hostname)
     return insteadUse(target.origin);
-  if (addressOf(url) !== url.origin && (statusCode ?? 0) < 500)
+  if (addressOf(url) !== url.origin && statusCode < 500 && statusCode !== 413)
     return {
       en: `Leave out the path of the page: use ${url.origin}.`,
       zh: `请去掉页面路径，改用 ${url.origin}。`,
     };
-  return {
-    en: 'Check the address and port, and whether it starts with http:// or https://.',
-    zh: '请检查地址和端口，以及应使用 http:// 还是 https://。',
-  };
+  return undefined;
 }
 
-/** Redirects are not followed, because they would send the token elsewhere. */
-export function notDeck(url: URL, response: IncomingMessage): Failure {
+/**
+ * Returns why a response is not Deck's. Once Deck has answered at the address, an unknown page stands for an outage.
+ * Redirects are not followed, because they would send the token elsewhere.
+ */
+export function notDeck(url: URL, response: IncomingMessage, hasAnswered: boolean): Failure {
   const { statusCode = 0, headers } = response;
+  const remedy = hasAnswered ? undefined : correction(url, response);
+  const ofProxy = !remedy && gatewayError(statusCode);
+  if (ofProxy) return new Failure(ofProxy, EXIT.noAccess, statusCode >= 502 || statusCode === 408);
+  const general = hasAnswered
+    ? {
+        en: 'Check that Deck is running, and that any proxy in front of it passes requests on.',
+        zh: '请确认 Deck 正在运行，且其前面的代理（如有）能正常转发请求。',
+      }
+    : {
+        en: 'Check the address and port, and whether it starts with http:// or https://.',
+        zh: '请检查地址和端口，以及应使用 http:// 还是 https://。',
+      };
   const error = new AppError('CLIENT-RESPONSE', {
     en: `The response from ${addressOf(url)} did not come from Deck’s API.`,
     zh: `${addressOf(url)} 的响应并非来自 Deck 的 API。`,
     seen: [`HTTP ${statusCode}`, headers.location].filter(Boolean).join(' → '),
-    remedy: remedyFor(url, response),
+    remedy: remedy ?? general,
   });
-  return failure(error, EXIT.noAccess, statusCode >= 502);
+  return failure(error, EXIT.noAccess, hasAnswered || statusCode >= 502);
 }

@@ -147,7 +147,7 @@ export const clusterCommands: Command[] = [
         completes: 'file',
       },
     ],
-    flags: ['cluster', 'dry-run'],
+    flags: ['cluster', 'dry-run', 'note'],
     examples: [
       ['deck upload DolphinDB_Linux64_V3.00.2.zip', { en: 'Add a server package', zh: '上传安装包' }],
     ],
@@ -180,6 +180,7 @@ export const clusterCommands: Command[] = [
       'accept',
       'wait',
       ...followFlags,
+      'note',
     ],
     examples: [
       [

@@ -71,6 +71,8 @@ export const reviewFlags: Flag[] = [
   'accept',
   ...startFlags,
 ];
+/** Help lists these apart from a command's own options. */
+export const runFlags: Flag[] = [...reviewFlags.filter((flag) => flag !== 'note'), 'no-wait'];
 /** One idempotency key cannot stand for several runs. */
 export const severalRunsFlags: Flag[] = reviewFlags.filter((flag) => flag !== 'idempotency-key');
 

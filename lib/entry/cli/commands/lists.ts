@@ -1,11 +1,11 @@
 import type { Text } from '@/lib/core/text';
-import { CLUSTER, type ClientEntry, type Command } from './command';
+import { CLUSTER, type ClientEntry, type Command, type Flag } from './command';
 
 const ONLY_THIS: Text = { en: 'Only for this cluster', zh: '仅限该集群' };
 
 function list(
   noun: string,
-  entry: Pick<ClientEntry, 'summary' | 'description' | 'flagHelp' | 'load'>,
+  entry: Pick<ClientEntry, 'summary' | 'description' | 'flagHelp' | 'load'> & { flags?: Flag[] },
   cluster: Text = ONLY_THIS,
 ): Command {
   return {
@@ -13,7 +13,7 @@ function list(
     kind: 'client',
     name: `${noun} list`,
     positionals: [{ ...CLUSTER, about: cluster, optional: true }],
-    flags: ['cluster', 'limit', 'all'],
+    flags: ['cluster', ...(entry.flags ?? []), 'limit', 'all'],
     flagHelp: {
       cluster: { en: 'The same as CLUSTER', zh: '等同于 CLUSTER' },
       limit: { en: 'Show at most this many', zh: '最多显示的条数' },
@@ -203,7 +203,7 @@ export const listCommands: Command[] = [
         needs: 'the id of an alert',
       },
     ],
-    flags: [],
+    flags: ['note'],
     examples: [['deck alerts ack ALERT', { en: 'Record that you have seen it', zh: '记录您已知悉该告警' }]],
     load: async () => (await import('../client/lists/alerts')).acknowledge,
   },
@@ -213,7 +213,8 @@ export const listCommands: Command[] = [
   }),
   list('audit', {
     summary: { en: 'List who did what, newest first', zh: '列出审计记录，最新的在前' },
+    flags: ['search'],
     flagHelp: history,
-    load: async () => (await import('../client/lists/changes')).audit,
+    load: async () => (await import('../client/lists/audit')).audit,
   }),
 ];

@@ -102,7 +102,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Pause a run', zh: '暂停任务' },
     positionals: [RUN],
-    flags: [],
+    flags: ['note'],
     examples: [['deck runs pause RUN', { en: 'Pause at the next safe point', zh: '在下一个安全点暂停' }]],
     load: async () => (await import('../client/runs')).pause,
   },
@@ -111,7 +111,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Cancel a run', zh: '取消任务' },
     positionals: [RUN],
-    flags: [],
+    flags: ['note'],
     examples: [['deck runs cancel RUN', { en: 'Stop before the remaining steps', zh: '不再执行剩余步骤' }]],
     load: async () => (await import('../client/runs')).cancel,
   },
@@ -120,7 +120,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Give up a failed or interrupted run', zh: '放弃失败或被中断的任务' },
     positionals: [RUN],
-    flags: [],
+    flags: ['note'],
     examples: [
       [
         'deck runs abandon RUN',
@@ -134,7 +134,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Continue a run without one of its waits', zh: '跳过任务中的一项等待' },
     positionals: [RUN],
-    flags: ['accept', 'confirm'],
+    flags: ['accept', 'confirm', 'note'],
     flagHelp: {
       accept: {
         en: 'The wait to skip, as "deck runs wait" names it',
@@ -167,7 +167,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Withdraw a request', zh: '撤回申请' },
     positionals: [REQUEST],
-    flags: ['cluster'],
+    flags: ['cluster', 'note'],
     examples: [
       [
         'deck requests withdraw REQUEST --cluster prod',

@@ -60,7 +60,7 @@ export const serverCommands: Command[] = [
       zh: '创建首个管理员并输出 API 令牌',
     },
     positionals: [USER],
-    flags: ['data', 'password-file', 'name', 'days'],
+    flags: ['data', 'password-file', 'name', 'days', 'note'],
     flagHelp: {
       name: { en: 'The name of the token (default: setup)', zh: '令牌名称（默认 setup）' },
       'password-file': {
@@ -121,7 +121,7 @@ export const serverCommands: Command[] = [
         completes: 'file',
       },
     ],
-    flags: ['data', 'force', 'key-file', 'admin'],
+    flags: ['data', 'force', 'key-file', 'admin', 'note'],
     examples: [
       [
         'deck restore deck.zip --data /var/lib/deck',
@@ -135,7 +135,7 @@ export const serverCommands: Command[] = [
     kind: 'server',
     summary: { en: 'Copy Deck’s data into PostgreSQL', zh: '将 Deck 的数据复制到 PostgreSQL' },
     description: { en: 'Stop Deck first.', zh: '请先停止 Deck。' },
-    flags: ['data', 'force', 'admin'],
+    flags: ['data', 'force', 'admin', 'note'],
     examples: [
       [
         'deck copy-database --data /var/lib/deck',
@@ -152,7 +152,7 @@ export const serverCommands: Command[] = [
       en: 'This checks your copy, from standard input. From then on, backups leave the key out.',
       zh: '此命令核对从标准输入读取的密钥副本，此后的备份不再包含密钥。',
     },
-    flags: ['data'],
+    flags: ['data', 'note'],
     secret: 'key',
     examples: [
       [
@@ -167,7 +167,7 @@ export const serverCommands: Command[] = [
     kind: 'server',
     summary: { en: 'Encrypt all secrets with a new key', zh: '用新密钥重新加密所有机密信息' },
     description: { en: 'Stop Deck first.', zh: '请先停止 Deck。' },
-    flags: ['data', 'force'],
+    flags: ['data', 'force', 'note'],
     flagHelp: {
       force: {
         en: 'Continue even if some secrets cannot be decrypted',
@@ -191,7 +191,7 @@ export const serverCommands: Command[] = [
       zh: '请先停止 Deck。该命令还会启用该用户，并吊销其 API 令牌。',
     },
     positionals: [USER],
-    flags: ['data'],
+    flags: ['data', 'note'],
     secret: 'password',
     examples: [
       [
@@ -207,7 +207,7 @@ export const serverCommands: Command[] = [
     summary: { en: 'Remove a user’s second factor', zh: '清除用户的双因素认证' },
     description: { en: 'Stop Deck first.', zh: '请先停止 Deck。' },
     positionals: [USER],
-    flags: ['data'],
+    flags: ['data', 'note'],
     examples: [
       [
         'deck reset-two-factor alice',
@@ -221,7 +221,7 @@ export const serverCommands: Command[] = [
     kind: 'server',
     summary: { en: 'Turn off second approval in an emergency', zh: '紧急情况下关闭双人审批' },
     positionals: [CLUSTER],
-    flags: ['data', 'reason'],
+    flags: ['data', 'reason', 'note'],
     examples: [
       [
         'deck approval-off prod --reason INC-7',

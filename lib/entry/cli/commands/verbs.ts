@@ -201,7 +201,7 @@ export const verbCommands: Command[] = [
         needs: 'a directory, or auto',
       },
     ],
-    flags: [],
+    flags: ['note'],
     examples: [
       [
         'deck backups metadata-dir prod datanode1 chunkMeta /ssd/meta/chunks',

@@ -30,7 +30,7 @@ export const waiverCommands: Command[] = [
       zh: '豁免后，若 Deck 无法解析服务端对此项检查的应答，审核和等待仍会继续。豁免仅对集群当前的 DolphinDB 版本有效，不涵盖服务端报告的故障、超时和节点不可达。需要管理员令牌。',
     },
     positionals: [CLUSTER, CHECK],
-    flags: ['interactive', 'yes', 'wait', 'timeout'],
+    flags: ['interactive', 'yes', 'wait', 'timeout', 'note'],
     flagHelp: {
       yes: { en: 'Give up the check’s protection', zh: '确认放弃此项检查提供的保护' },
       wait: { en: 'Wait for approval', zh: '等待审批' },
@@ -46,7 +46,7 @@ export const waiverCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Revoke the waivers of a check', zh: '撤销一项检查的豁免' },
     positionals: [CLUSTER, CHECK],
-    flags: [],
+    flags: ['note'],
     examples: [
       [
         'deck waivers revoke prod recovery',

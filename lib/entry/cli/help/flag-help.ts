@@ -71,7 +71,12 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
     zh: '检查结果要求输入的确认词，通常为集群名称',
   },
   hours: { value: 'N', en: 'The expected duration (default: 4)', zh: '预计时长（默认 4 小时）' },
-  note: { value: 'TEXT', en: 'A note or ticket number for the run', zh: '任务的备注或工单号' },
+  search: {
+    value: 'TEXT',
+    en: 'Only entries that show this text, in either language',
+    zh: '仅列出含有该文本的记录（中英文均可）',
+  },
+  note: { value: 'TEXT', en: 'A note or ticket number for the audit log', zh: '记入审计日志的备注或工单号' },
   'start-at': {
     value: 'TIME',
     en: 'Start later, such as 2030.01.15T20:00 (local time) or 2030-01-15T20:00:00+08:00',

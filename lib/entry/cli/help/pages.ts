@@ -1,6 +1,6 @@
 import yargs, { type Argv } from 'yargs';
 import type { Locale } from '@/lib/core/text';
-import { type Command, connectionFlags, flagsOf, type Positional, reviewFlags } from '../commands/command';
+import { type Command, connectionFlags, flagsOf, type Positional, runFlags } from '../commands/command';
 import { FLAGS } from '../usage';
 import { flagHelp } from './flag-help';
 
@@ -47,7 +47,7 @@ export async function commandHelp(command: Command, locale: Locale): Promise<str
   for (const flag of flagsOf(command)) {
     const declared = FLAGS[flag];
     const about = command.flagHelp?.[flag] ?? flagHelp[flag];
-    const ofRun = flag === 'no-wait' || reviewFlags.includes(flag);
+    const ofRun = runFlags.includes(flag);
     const ofConnection = kind === 'client' && connectionFlags.includes(flag);
     body.option([flag, flagHelp[flag].value].filter(Boolean).join(' '), {
       describe:

@@ -46,7 +46,7 @@ const named = ({ omitted, id, label }: Artifact, more: object): object | undefin
 /** Works out what is left to do from the cluster as it is now. */
 export async function planOf({ wanted, id, context }: Job): Promise<Plan> {
   const { spec, fit, numbered, file, package: pack, licence, password } = wanted;
-  const { restart, online, method, finalize, note } = context.flags;
+  const { restart, online, method, finalize } = context.flags;
   const hosts = await findHosts(wantedHosts(wanted), context);
   // The SSH address identifies a host, so another address for its nodes is no move.
   const addresses = spec.hosts.flatMap(({ address }, index) => {
@@ -55,7 +55,7 @@ export async function planOf({ wanted, id, context }: Job): Promise<Plan> {
     const host = known && member ? (member.nodeAddress ?? known.nodeAddress ?? known.address) : address;
     return host.toLowerCase() === address.toLowerCase() ? [] : [{ host, address }];
   });
-  const { changes, ...plan } = await context.api.post<Changes & Pick<Plan, 'role'>>(
+  const { changes, ...plan } = await context.api.query<Changes & Pick<Plan, 'role'>>(
     `/clusters/${id}/changes`,
     {
       spec,
@@ -66,7 +66,6 @@ export async function planOf({ wanted, id, context }: Job): Promise<Plan> {
       online,
       method,
       finalize,
-      note: note?.slice(0, 500),
       options: file.options,
       package: named(pack, { version: pack.version }),
       licence: named(licence, { base64: licence.base64 }),

@@ -50,8 +50,8 @@ export function printPlan({ steps }: Plan, { wanted: { name }, context: { out } 
 }
 
 export async function reviewOf({ operation, input }: Step, { id, context: { api } }: Job): Promise<Review> {
-  if (operation === 'resume') return api.post<Review>(`/runs/${input?.runId}/resume/review`);
-  return api.post<Review>(`/clusters/${id}/operations/${operation}/review`, { input });
+  if (operation === 'resume') return api.query<Review>(`/runs/${input?.runId}/resume/review`);
+  return api.query<Review>(`/clusters/${id}/operations/${operation}/review`, { input });
 }
 
 /** Reviews every step that can be reviewed before the first one starts. Throws if one is blocked. */

@@ -41,7 +41,7 @@ export async function lint(
   context: Context,
 ): Promise<{ installDir: string; warnings: string[] }> {
   const { spec, fit, installDir, licence, source } = wanted;
-  const checked = await context.api.post<SpecCheck>('/specs/check', {
+  const checked = await context.api.query<SpecCheck>('/specs/check', {
     ...options,
     spec,
     fit,
@@ -75,7 +75,7 @@ export async function lint(
 export async function checkAndFix(clusterId: string, context: Context): Promise<Finding[]> {
   const { api, out, flags } = context;
   const check = async (): Promise<Finding[]> =>
-    (await api.post<PreCheckReport>(`/clusters/${clusterId}/pre-check`)).findings;
+    (await api.query<PreCheckReport>(`/clusters/${clusterId}/pre-check`)).findings;
   out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
   const findings = await check();
   const fixes = new Map(

@@ -51,7 +51,7 @@ async function hostDifferences(
 export async function compare(wanted: Wanted, id: string, context: Context): Promise<Existing> {
   const { spec, fit, installDir, password: adminPassword } = wanted;
   const draft = await context.api.get<Draft>(`/clusters/${id}/draft`);
-  const comparison = await context.api.post<Comparison>(`/clusters/${id}/compare`, {
+  const comparison = await context.api.query<Comparison>(`/clusters/${id}/compare`, {
     spec,
     fit,
     numbered: wanted.numbered,

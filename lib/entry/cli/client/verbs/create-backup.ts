@@ -40,7 +40,7 @@ function howToChoose({ name }: Cluster, policies: Policy[]): Text {
 async function firstBackup(cluster: Cluster, policyId: string, context: Context): Promise<Outcome> {
   const input = { policyId };
   const path = `/clusters/${cluster.id}/operations/table-backup/review`;
-  const blockers = (await context.api.post<Review>(path, { input })).findings.filter(forbids);
+  const blockers = (await context.api.query<Review>(path, { input })).findings.filter(forbids);
   if (blockers.length !== 1 || blockers[0]?.rule !== 'TABLE-BACKUP-EMPTY')
     return perform(cluster, 'table-backup', input, context);
   context.out.line({
