@@ -139,8 +139,8 @@ export async function benchReplicas(): Promise<void> {
     const [name = '', value = ''] = deck.cookie.split(/=(.*)/s);
     await page.context().addCookies([{ name, value, url: deck.url }]);
     const check = async () => {
-      const answer = await page.request.post(`/api/clusters/${clusterId}/data/replicas`, {
-        data: {},
+      const answer = await page.request.post('/api/checkReplicas', {
+        data: { clusterId },
         headers: { origin: deck.url },
         timeout: 120_000,
       });

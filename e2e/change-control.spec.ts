@@ -28,8 +28,8 @@ test('a change freeze blocks restarts, scripts and Resume until an administrator
 
   await freezeUntil(page, clusterId, Date.now() + 180 * MINUTE, false);
   expect(await findingsInBothThemes(page)).toEqual([]);
-  const data = { alias: 'datanode1', script: '1 + 1' };
-  const script = async () => (await page.request.post(`/api/clusters/${clusterId}/shell`, { data })).json();
+  const data = { clusterId, alias: 'datanode1', script: '1 + 1' };
+  const script = async () => (await page.request.post('/api/runScript', { data })).json();
   expect(await script()).toMatchObject({ error: { code: 'CHANGE-LOCKED' } });
   await page.getByLabel('Reason to unlock').fill('Checking a table');
   await button(page, 'Unlock for one hour').click();

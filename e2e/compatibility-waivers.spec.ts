@@ -39,7 +39,7 @@ test('an administrator waives checks in a wait and in a review, and revokes them
 
   await test.step('the confirmation refreshes the review, and neither closes nor starts it', async () => {
     // The review's list of tables needs the same column.
-    allowConsole(/422.*\/data\/only/);
+    allowConsole(/422.*\/listTablesOnlyOn/);
     await surprise([{ fn: 'getClusterChunksStatus', op: 'drop', col: 'replicas' }]);
     await select(page, clusterId, ['datanode1']);
     await page.getByRole('button', { name: 'Restart…', exact: true }).click();

@@ -97,7 +97,7 @@ test('a standalone server keeps its rows through a restart, an upgrade, a rollba
   allowConsole,
 }) => {
   // The Query tab asks for its earlier shell, which the restarts have closed.
-  allowConsole(/status of 422.*\/shell\/outcome/);
+  allowConsole(/status of 422.*\/getScriptOutcome/);
   test.skip(sandbox('LEVEL') !== '1', 'The hosts need systemd.');
   await signIn(page);
   const { id, password } = await test.step('it is deployed in the wizard', () => deploy(page));

@@ -71,7 +71,7 @@ test('a dragged period shows its queries by shape and by user, and a viewer sees
   });
 
   await test.step('another drag abandons the reading, and so does Cancel', async () => {
-    const isWorkload = (url: URL): boolean => url.pathname.endsWith('/workload');
+    const isWorkload = (url: URL): boolean => url.pathname.endsWith('/streamQueries');
     await page.route(isWorkload, () => undefined);
     const held = page.waitForRequest((request) => isWorkload(new URL(request.url())));
     await panel.getByRole('button', { name: 'Last hour' }).click();
@@ -111,9 +111,10 @@ test('a dragged period shows its queries by shape and by user, and a viewer sees
     await expect(page.getByRole('button', { name: /^Output/ })).toHaveCount(0);
     await expect(page.locator('main')).not.toContainText(LITERAL);
     const now = Date.now();
-    const sent = await page.request.get(`/api${base}/workload?from=${now - 3_600_000}&to=${now}`);
+    const of = `clusterId=${arranged.clusterId}`;
+    const sent = await page.request.get(`/api/streamQueries?${of}&from=${now - 3_600_000}&to=${now}`);
     expect(await sent.text()).toContain('max(price)');
     expect(await sent.text()).not.toContain(LITERAL);
-    expect((await page.request.get(`/api${base}/work/output?node=datanode1&id=daily`)).status()).toBe(403);
+    expect((await page.request.get(`/api/getJobOutput?${of}&node=datanode1&id=daily`)).status()).toBe(403);
   });
 });

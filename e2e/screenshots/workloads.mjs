@@ -12,10 +12,8 @@ subscribeTable(tableName="ticks", actionName="riskLimits", handler=accept, msgAs
 1`;
 
 async function runScript(page, clusterId, script) {
-  const data = { alias: 'datanode1', script };
-  const { error } = await (
-    await page.request.post(`${base}/api/clusters/${clusterId}/shell`, { data, maxRetries: 2 })
-  ).json();
+  const data = { clusterId, alias: 'datanode1', script };
+  const { error } = await (await page.request.post(`${base}/api/runScript`, { data, maxRetries: 2 })).json();
   if (error) throw new Error(JSON.stringify(error));
 }
 

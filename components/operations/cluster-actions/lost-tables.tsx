@@ -1,14 +1,13 @@
 'use client';
 
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { Pending } from '@/components/operations/configure/pending';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import { tablePath } from '@/lib/workspace/data/address';
-import type { OnlyThere } from '@/lib/workspace/data/types';
 
 const max = 50;
 
@@ -23,10 +22,7 @@ interface Props {
 function Lost({ clusterId, nodes, reassures }: Props) {
   const t = useT();
   const node = nodes.join(', ');
-  const { data: hit, error } = useRead<OnlyThere[]>(
-    ['lost-tables', clusterId, node],
-    `/api/clusters/${clusterId}/data/only?${new URLSearchParams({ nodes: nodes.join() })}`,
-  );
+  const { data: hit, error } = useRequest('listTablesOnlyOn', { clusterId, nodes: nodes.join() });
   if (!reassures && !hit?.length) return null;
   if (error || !hit)
     return (

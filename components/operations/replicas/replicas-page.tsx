@@ -3,16 +3,15 @@
 import { useMutation } from '@tanstack/react-query';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
+import { post, shownError, useRequest } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import { Time } from '@/components/ui/time';
 import { grouped } from '@/lib/core/format/exact';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
-import { problemKinds, type ReplicaView } from '@/lib/operations/replicas/health/types';
+import { problemKinds } from '@/lib/operations/replicas/health/types';
 import { BalancePanel } from './balance-panel';
 import { ProblemPanel } from './problem-panel';
 import type { RepairChoice } from './repair-dialog';
@@ -24,12 +23,15 @@ const RebalanceDialog = dynamic(() => import('./rebalance-dialog'));
 export function ReplicasPage({ clusterId, mayOperate }: { clusterId: string; mayOperate: boolean }) {
   const t = useT();
   const [open, setOpen] = useState<RepairChoice | 'rebalance'>();
-  const address = `/api/clusters/${clusterId}/data/replicas`;
-  const { data, error, refetch } = useRead<ReplicaView>(['replicas', clusterId], address, {
-    refetchInterval: ({ state }) => (state.data?.checking ? 1000 : 10_000),
-  });
+  const { data, error, refetch } = useRequest(
+    'getReplicas',
+    { clusterId },
+    {
+      refetchInterval: ({ state }) => (state.data?.checking ? 1000 : 10_000),
+    },
+  );
   const check = useMutation({
-    mutationFn: () => fetchJson(address, { body: {} }),
+    mutationFn: () => post('checkReplicas', { clusterId }),
     onSettled: () => refetch(),
   });
   const failure = check.error ?? error;

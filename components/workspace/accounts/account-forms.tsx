@@ -2,12 +2,11 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
-import type { NewAccount, NewPassword } from '@/lib/workspace/accounts/types';
 
 const passwordHelp = {
   en: '8 to 20 characters, no spaces. Some clusters also require a capital letter and a symbol.',
@@ -29,18 +28,20 @@ function PasswordField({ value, onChange }: { value: string; onChange: (value: s
 }
 
 /** Form for a new cluster account. */
-export function AddAccount(props: {
+export function AddAccount({
+  clusterId,
+  groups,
+  done,
+}: {
   clusterId: string;
   groups: string[];
-  create: Action<NewAccount, void>;
   done: () => void;
 }) {
-  const { clusterId, groups, create, done } = props;
   const t = useT();
   const [input, setInput] = useState({ name: '', password: '', isAdmin: false, groups: [] as string[] });
   return (
     <ActionForm
-      send={() => create({ clusterId, ...input })}
+      send={() => send('createAccount', { clusterId, ...input })}
       done={done}
       success={{ en: 'Account added.', zh: '已添加账户。' }}
       verb={{ en: 'Add account', zh: '添加账户' }}
@@ -75,18 +76,20 @@ export function AddAccount(props: {
 }
 
 /** Form for resetting an account's password. */
-export function ResetPassword(props: {
+export function ResetPassword({
+  clusterId,
+  name,
+  done,
+}: {
   clusterId: string;
   name: string;
-  reset: Action<NewPassword, void>;
   done: () => void;
 }) {
-  const { clusterId, name, reset, done } = props;
   const t = useT();
   const [password, setPassword] = useState('');
   return (
     <ActionForm
-      send={() => reset({ clusterId, name, password })}
+      send={() => send('resetAccountPassword', { clusterId, name, password })}
       done={done}
       success={{ en: 'Password changed.', zh: '密码已修改。' }}
       verb={{ en: 'Change password', zh: '修改密码' }}

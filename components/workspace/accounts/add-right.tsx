@@ -1,24 +1,17 @@
 'use client';
 
-import { useId, useState } from 'react';
-import { useRead } from '@/components/form/requests';
+import { useId, useRef, useState } from 'react';
+import { useRequest } from '@/components/form/requests';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { useToast } from '@/components/ui/toast';
-import { isSound } from '@/components/ui/use-problem';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { type RightName, rights, type Scope } from '@/lib/workspace/accounts/rights';
-import {
-  type ObjectList,
-  type ObjectScope,
-  objectWords,
-  type RightChange,
-  type Verified,
-} from '@/lib/workspace/accounts/types';
+import { objectWords, type RightChange, type Verified } from '@/lib/workspace/accounts/types';
 
 const orAll: Text = { en: 'Enter * for all.', zh: '* 表示全部。' };
 
@@ -45,11 +38,7 @@ const scopes: Record<Scope, { group: Text; example?: string; help?: Text }> = {
 
 /** Returns the objects that permissions can apply to, once they have loaded. */
 export function useObjects(clusterId: string) {
-  return useRead<Record<ObjectScope, ObjectList>>(
-    ['account-objects', clusterId],
-    `/api/clusters/${clusterId}/accounts/objects`,
-    { retry: 0 },
-  ).data;
+  return useRequest('getAccountObjects', { clusterId }, { retry: 0 }).data;
 }
 
 function ObjectField(props: {
@@ -94,7 +83,7 @@ export interface AddRightProps {
   offered: RightName[];
   change: Action<RightChange, Verified>;
   /** Called to refetch the permissions. */
-  changed: () => void;
+  changed: () => Promise<unknown>;
 }
 
 const unverified: Text = {
@@ -111,17 +100,19 @@ export function AddRight({ clusterId, name, offered, change, changed }: AddRight
   const { run, busy, error } = useAction(change, {
     done: ({ verified }) => {
       toast('ok', t(verified ? { en: 'Done.', zh: '已设置。' } : unverified));
-      changed();
+      return changed();
     },
   });
   const { scope } = rights[right];
-  const give = (how: RightChange['how']) =>
-    run({ clusterId, name, how, right, object: scope === 'cluster' ? '' : object });
-  const button = (how: RightChange['how'], label: Text) => (
+  // After a conflict the form is submitted again without a click, which must not turn a denial into a grant.
+  const how = useRef<RightChange['how']>('grant');
+  const button = (chosen: RightChange['how'], label: Text) => (
     <Button
+      type="submit"
+      kind={chosen === 'grant' ? 'primary' : 'plain'}
       busy={busy}
-      onClick={({ currentTarget }) => {
-        if (currentTarget.form && isSound(currentTarget.form)) give(how);
+      onClick={() => {
+        how.current = chosen;
       }}
     >
       {t(label)}
@@ -130,7 +121,11 @@ export function AddRight({ clusterId, name, offered, change, changed }: AddRight
   // It has no line in the list from which to revoke it.
   const isUnlisted = right === 'CATALOG_MANAGE';
   return (
-    <Form onSubmit={() => give('grant')}>
+    <Form
+      onSubmit={() =>
+        run({ clusterId, name, how: how.current, right, object: scope === 'cluster' ? '' : object })
+      }
+    >
       <SelectField
         label={t({ en: 'Permission', zh: '权限' })}
         value={right}
@@ -158,9 +153,7 @@ export function AddRight({ clusterId, name, offered, change, changed }: AddRight
       )}
       <ErrorNotice error={error} />
       <div className="flex gap-2">
-        <Button type="submit" kind="primary" busy={busy}>
-          {t({ en: 'Allow', zh: '允许' })}
-        </Button>
+        {button('grant', { en: 'Allow', zh: '允许' })}
         {button('deny', { en: 'Deny', zh: '禁止' })}
         {isUnlisted ? button('revoke', { en: 'Revoke', zh: '撤销' }) : null}
       </div>

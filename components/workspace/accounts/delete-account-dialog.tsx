@@ -1,19 +1,19 @@
 'use client';
 
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { useT } from '@/lib/core/i18n/client';
 import type { AccountRef } from '@/lib/workspace/accounts/types';
 
-type Props = AccountRef & { remove: Action<AccountRef, void>; onClose: () => void };
+type Props = AccountRef & { onClose: () => void };
 
 /** Confirms deleting an account. Mount it to open it. */
-export function DeleteAccountDialog({ clusterId, name, remove, onClose }: Props) {
+export function DeleteAccountDialog({ clusterId, name, onClose }: Props) {
   const t = useT();
   return (
     <RemoveDialog
       row={{ id: name }}
-      remove={() => remove({ clusterId, name })}
+      remove={() => send('deleteAccount', { clusterId, name })}
       title={{ en: `Delete ${name}?`, zh: `删除 ${name}？` }}
       action={{ en: 'Delete', zh: '删除' }}
       success={{ en: 'Account deleted.', zh: '账户已删除。' }}

@@ -1,7 +1,7 @@
 'use client';
 
-import { shownError, useRead } from '@/components/form/requests';
-import { type Action, useAction } from '@/components/form/use-action';
+import { shownError, useRequest } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -12,12 +12,7 @@ import { Spinner } from '@/components/ui/spinner';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type {
-  AccountRef,
-  DisableResult,
-  DisableReview,
-  RemainingAccess,
-} from '@/lib/workspace/accounts/types';
+import type { AccountRef, DisableReview, RemainingAccess } from '@/lib/workspace/accounts/types';
 
 const remainingWords: Record<RemainingAccess, Text> = {
   sessions: {
@@ -102,17 +97,13 @@ const unreviewed: Text = {
   zh: 'Deck 未能读取该账户的访问令牌或锁定状态。如果继续，Deck 将永久撤销找到的所有令牌，并在条件允许时锁定账户。已建立的会话、会话票据、定时作业和外部登录可能仍然有效。',
 };
 
-type Props = AccountRef & { disable: Action<AccountRef, DisableResult>; onClose: () => void };
+type Props = AccountRef & { onClose: () => void };
 
 /** Shows what disabling an account does, and confirms it. After a failure it stays open for a retry. Mount it to open it. */
-export function DisableAccountDialog({ clusterId, name, disable, onClose }: Props) {
+export function DisableAccountDialog({ clusterId, name, onClose }: Props) {
   const t = useT();
-  const review = useRead<DisableReview>(
-    ['disable-account', clusterId, name],
-    `/api/clusters/${clusterId}/accounts/disable?${new URLSearchParams({ name })}`,
-    { gcTime: 0, retry: false },
-  );
-  const { run, busy, error } = useAction(disable, {
+  const review = useRequest('reviewDisableAccount', { clusterId, name }, { gcTime: 0, retry: false });
+  const { run, busy, error } = useAction('disableAccount', {
     done: onClose,
     failed: () => void review.refetch(),
     success: { en: 'Account disabled.', zh: '账户已停用。' },

@@ -2,31 +2,34 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
-import type { ClusterAccounts, GroupInput } from '@/lib/workspace/accounts/types';
+import { savedMembers } from '@/lib/workspace/accounts/saved';
+import type { ClusterAccounts } from '@/lib/workspace/accounts/types';
 
 interface Props {
   clusterId: string;
   accounts: ClusterAccounts['accounts'];
   /** Absent for a new group. */
   group?: ClusterAccounts['groups'][number];
-  save: Action<GroupInput, void>;
-  done: () => void;
+  done: () => Promise<void>;
 }
 
 /** Form for a new group's name and for a group's members. */
-export function GroupForm({ clusterId, accounts, group, save, done }: Props) {
+export function GroupForm({ clusterId, accounts, group, done }: Props) {
   const t = useT();
   const [name, setName] = useState(group?.name ?? '');
   const [members, setMembers] = useState(group?.members ?? []);
+  const save = useSave('setAccountGroupMembers', group ? savedMembers(group) : null);
+  const input = { clusterId, name, members };
   // Deck does not change the account that it uses itself.
   const offered = accounts.filter(({ own }) => !own);
   return (
     <ActionForm
-      send={() => save({ clusterId, name, members })}
+      send={() => (group ? save(input) : send('createAccountGroup', input))}
       done={done}
       success={{ en: 'Group saved.', zh: '用户组已保存。' }}
     >

@@ -3,7 +3,7 @@
 import { Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -11,29 +11,22 @@ import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
-import type { AccountRef, ClusterAccounts, GroupInput } from '@/lib/workspace/accounts/types';
+import type { ClusterAccounts } from '@/lib/workspace/accounts/types';
 import { GroupForm } from './group-form';
 import { Names, RightsCount, RightsList } from './rights-of';
-
-export interface GroupActions {
-  create: Action<GroupInput, void>;
-  setMembers: Action<GroupInput, void>;
-  remove: Action<AccountRef, void>;
-}
 
 type Group = ClusterAccounts['groups'][number];
 
 interface Props extends ClusterAccounts {
   clusterId: string;
   mayChange: boolean;
-  actions: GroupActions;
   onRights: (name: string) => void;
   /** Called after the cluster's groups or their members change. */
-  changed: () => void;
+  changed: () => Promise<unknown>;
 }
 
 /** A cluster's groups with their members and the permissions that they grant. */
-export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, onRights, changed }: Props) {
+export function GroupsPanel({ clusterId, accounts, groups, mayChange, onRights, changed }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<Group | 'new'>();
   const [removing, setRemoving] = useState<string>();
@@ -104,17 +97,16 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, o
             clusterId={clusterId}
             accounts={accounts}
             {...(known && { group: known })}
-            save={known ? actions.setMembers : actions.create}
-            done={() => {
+            done={async () => {
+              await changed();
               setEditing(undefined);
-              changed();
             }}
           />
         ) : null}
       </Dialog>
       <RemoveDialog
         row={removing === undefined ? undefined : { id: removing }}
-        remove={({ id }) => actions.remove({ clusterId, name: id })}
+        remove={({ id }) => send('deleteAccountGroup', { clusterId, name: id })}
         title={{ en: `Delete ${removing}?`, zh: `删除 ${removing}？` }}
         action={{ en: 'Delete', zh: '删除' }}
         success={{ en: 'Group deleted.', zh: '用户组已删除。' }}

@@ -1,7 +1,8 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -11,13 +12,8 @@ import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
 import { show } from '@/lib/core/show';
 import { defaultLimits, LIMITS, type LimitName, limitNames } from '@/lib/workspace/accounts/limit-table';
-import {
-  BUILT_IN,
-  type ClusterAccount,
-  type ClusterAccounts,
-  type LimitsChange,
-  type Verified,
-} from '@/lib/workspace/accounts/types';
+import { savedLimits } from '@/lib/workspace/accounts/saved';
+import { BUILT_IN, type ClusterAccount, type ClusterAccounts } from '@/lib/workspace/accounts/types';
 
 /** Returns a limit that differs from that of a new account. */
 function ownLimit({ limits, isAdmin }: ClusterAccount, name: LimitName): number | undefined {
@@ -45,23 +41,26 @@ interface Props {
   name: string;
   data: ClusterAccounts;
   mayChange: boolean;
-  setLimits: Action<LimitsChange, Verified>;
+  /** Reads the accounts again. */
+  changed: () => Promise<unknown>;
   onClose: () => void;
 }
 
 function LimitsForm(props: Props & { account: ClusterAccount }) {
-  const { clusterId, name, account, data, mayChange, setLimits, onClose } = props;
+  const { clusterId, name, account, data, mayChange, changed, onClose } = props;
   const t = useT();
   const toast = useToast();
   // Only what the user has edited is sent, so that another administrator's change to the rest stands.
   const [typed, setTyped] = useState<Partial<Record<LimitName, string>>>({});
-  const { run, busy, error } = useAction(setLimits, {
-    done: ({ verified }) => {
+  const { run, busy, error } = useAction(useSave('setAccountLimits', savedLimits(account)), {
+    failed: changed,
+    done: async ({ verified }) => {
       const unreported = {
         en: 'Limits saved. This server does not report them, so Deck could not verify them.',
         zh: '资源限制已保存。该服务器不返回这些限制，Deck 无法核实。',
       };
       toast('ok', t(verified ? { en: 'Limits saved.', zh: '资源限制已保存。' } : unreported));
+      await changed();
       onClose();
     },
   });

@@ -1,6 +1,6 @@
 'use client';
 
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -9,7 +9,7 @@ import { useShortList } from '@/components/ui/short-list';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { AccountLock, AccountRef, ClusterAccounts } from '@/lib/workspace/accounts/types';
+import type { AccountLock, ClusterAccounts } from '@/lib/workspace/accounts/types';
 
 function reasonOf({ address, lockedAt = '?', endsAt = '?' }: AccountLock): Text {
   if (address === undefined)
@@ -26,14 +26,13 @@ function reasonOf({ address, lockedAt = '?', endsAt = '?' }: AccountLock): Text 
 interface Props extends Pick<ClusterAccounts, 'locks' | 'locksUnread'> {
   clusterId: string;
   mayChange: boolean;
-  unlock: Action<AccountRef, void>;
   changed: () => void;
 }
 
 /** The locked users, if there are any. Disabled accounts are marked in the list of accounts instead. */
-export function LocksPanel({ clusterId, locks = [], locksUnread, mayChange, unlock, changed }: Props) {
+export function LocksPanel({ clusterId, locks = [], locksUnread, mayChange, changed }: Props) {
   const t = useT();
-  const { run, busy, error } = useAction(unlock, {
+  const { run, busy, error } = useAction('unlockAccount', {
     done: changed,
     success: { en: 'Account unlocked.', zh: '账户已解锁。' },
   });

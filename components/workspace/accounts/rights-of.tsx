@@ -2,12 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import { knownRight } from '@/lib/workspace/accounts/rights';
+import { savedRights } from '@/lib/workspace/accounts/saved';
 import type { AccountRight, ClusterAccounts } from '@/lib/workspace/accounts/types';
 import { AddRight, type AddRightProps } from './add-right';
 
@@ -59,15 +61,16 @@ export function RightsList({ rights }: { rights: AccountRight[] }): ReactNode {
   );
 }
 
-interface Props extends AddRightProps {
+interface Props extends Omit<AddRightProps, 'change'> {
   rights: AccountRight[];
   schemas: ClusterAccounts['schemas'];
 }
 
 /** Lists the permissions of an account or group, and lets the user revoke or grant them. */
 export function ChangeRights({ rights, schemas, ...props }: Props) {
-  const { clusterId, name, change, changed } = props;
+  const { clusterId, name, changed } = props;
   const t = useT();
+  const change = useSave('changeAccountRight', savedRights({ rights }));
   const { run, busy, error } = useAction(change, { done: changed, success: { en: 'Done.', zh: '已撤销。' } });
   const lines = rights.flatMap(({ right, allowed, objects }) =>
     (objects.length > 0 ? objects : ['']).map((object) => ({ right, allowed, object })),
@@ -100,7 +103,7 @@ export function ChangeRights({ rights, schemas, ...props }: Props) {
                     small
                     busy={busy}
                     aria-label={t({ en: `Revoke ${what}`, zh: `撤销 ${what}` })}
-                    onClick={() => run({ clusterId, name, how: 'revoke', right, object: line.object })}
+                    onClick={() => run({ clusterId, name, how: 'revoke', right, object: line.object || '*' })}
                   >
                     {t({ en: 'Revoke', zh: '撤销' })}
                   </Button>
@@ -111,7 +114,7 @@ export function ChangeRights({ rights, schemas, ...props }: Props) {
         </ul>
       )}
       <ErrorNotice error={error} />
-      <AddRight {...props} />
+      <AddRight {...props} change={change} />
     </div>
   );
 }

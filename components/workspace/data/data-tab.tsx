@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/requests';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { LostTables } from '@/components/operations/cluster-actions/lost-tables';
 import { Button } from '@/components/ui/button';
@@ -13,7 +13,6 @@ import { SearchField } from '@/components/ui/search-field';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
 import type { RoleName } from '@/lib/core/roles';
-import type { DataList } from '@/lib/workspace/data/types';
 import { FreeSpace } from './old-data/free-space';
 import { useTimeDatabases } from './old-data/requests';
 import { Missed } from './parts';
@@ -35,10 +34,7 @@ export function DataTab({ clusterId, userRole, nodes, without: first = '' }: Pro
   const { replicas } = useCapabilities();
   const [text, setText] = useState('');
   const [without, setWithout] = useState(nodes.includes(first) ? first : '');
-  const { data, error, isFetching } = useRead<DataList>(
-    ['data', clusterId],
-    `/api/clusters/${clusterId}/data`,
-  );
+  const { data, error, isFetching } = useRequest('listTables', { clusterId });
   // Requested together with the tables, so that both share one scan.
   const timeDatabases = useTimeDatabases(clusterId);
   const refresh = useRefresh(clusterId);

@@ -1,23 +1,19 @@
 'use client';
 
 import { useMutation } from '@tanstack/react-query';
-import { shownError } from '@/components/form/requests';
+import { post, shownError } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { ResultTable } from '@/components/workspace/query/result-table';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { TableRef } from '@/lib/workspace/data/types';
-import type { DdbValue } from '@/lib/workspace/query/as-table';
 
 /** Rows are shown only on request, and only to users who may run queries. */
 export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: boolean }) {
   const { clusterId, table, mayRead } = props;
   const t = useT();
-  const read = useMutation({
-    mutationFn: () => fetchJson<DdbValue>(`/api/clusters/${clusterId}/data/rows`, { body: table }),
-  });
+  const read = useMutation({ mutationFn: () => post('readFirstRows', { clusterId, ...table }) });
   const { data } = read;
   return (
     <Panel

@@ -2,7 +2,7 @@
 
 import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/requests';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -11,8 +11,7 @@ import { Spinner } from '@/components/ui/spinner';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { tableQuery } from '@/lib/workspace/data/address';
-import type { Partition, PartitionPage, ReplicaState, TableRef } from '@/lib/workspace/data/types';
+import type { Partition, ReplicaState, TableRef } from '@/lib/workspace/data/types';
 import { Pager } from './parts';
 
 /** Fewer than the server sends, to keep the page short. */
@@ -50,11 +49,9 @@ export function PartitionList({ clusterId, table }: { clusterId: string; table: 
   const t = useT();
   const { replicas: hasReplicas } = useCapabilities();
   const [offset, setOffset] = useState(0);
-  const query = tableQuery(table);
-  query.set('offset', String(offset));
-  const { data, error } = useRead<PartitionPage>(
-    ['partitions', clusterId, query.toString()],
-    `/api/clusters/${clusterId}/data/partitions?${query}`,
+  const { data, error } = useRequest(
+    'listPartitions',
+    { clusterId, ...table, offset },
     { placeholderData: keepPreviousData },
   );
   const shown = data?.partitions.slice(0, size) ?? [];

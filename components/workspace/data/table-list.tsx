@@ -2,15 +2,15 @@
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { post } from '@/components/form/requests';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Link } from '@/components/ui/link';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td, Th } from '@/components/ui/table';
 import { bytes, count } from '@/lib/core/format/figures';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { tablePath } from '@/lib/workspace/data/address';
-import type { TableFigures, TableLine } from '@/lib/workspace/data/types';
+import type { TableLine } from '@/lib/workspace/data/types';
 import { Figure, Pager } from './parts';
 
 const size = 15;
@@ -43,11 +43,9 @@ export function TableList({ clusterId, tables }: { clusterId: string; tables: Ta
   const shown = sorted.slice(from, from + size);
   const refs = shown.map(({ database, name, mark }) => ({ database, name, ...(mark && { mark }) }));
   const { data: figures, isPending } = useQuery({
-    queryKey: ['table-figures', clusterId, refs],
+    queryKey: ['getTableFigures', { clusterId, tables: refs }],
     queryFn: async () => {
-      const found = await fetchJson<TableFigures[]>(`/api/clusters/${clusterId}/data/figures`, {
-        body: { tables: refs },
-      });
+      const found = await post('getTableFigures', { clusterId, tables: refs });
       return new Map(shown.map((table, i) => [nameOf(table), found[i]]));
     },
     enabled: shown.length > 0,

@@ -1,6 +1,6 @@
 'use client';
 
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Pending } from '@/components/operations/configure/pending';
@@ -135,10 +135,7 @@ export function TableView(props: { clusterId: string; table: TableRef; mayRead: 
   const { clusterId, table, mayRead } = props;
   const t = useT();
   const { replicas } = useCapabilities();
-  const { data, error } = useRead<TableDetail>(
-    ['table', clusterId, table],
-    `/api/clusters/${clusterId}/data/table?${tableQuery(table)}`,
-  );
+  const { data, error } = useRequest('getTable', { clusterId, ...table });
   return (
     <div className="flex flex-col gap-3">
       <header>

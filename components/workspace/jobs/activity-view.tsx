@@ -1,8 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
-import type { Action } from '@/components/form/use-action';
+import { shownError, useRequest } from '@/components/form/requests';
 import { Pending } from '@/components/operations/configure/pending';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
@@ -11,7 +10,7 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { SearchField } from '@/components/ui/search-field';
 import { Missed } from '@/components/workspace/data/parts';
 import { useT } from '@/lib/core/i18n/client';
-import type { Activity, ScheduledJob, StopActivityInput } from '@/lib/workspace/jobs/types';
+import type { ScheduledJob } from '@/lib/workspace/jobs/types';
 import { JobsTable, ScheduledTable } from './job-tables';
 import { OutputDialog } from './output-dialog';
 import { type Ending, StopDialog } from './stop-dialog';
@@ -20,7 +19,6 @@ import { endWords } from './words';
 
 interface Props {
   clusterId: string;
-  end: Action<StopActivityInput, void>;
   mayEnd: boolean;
   mayReadOutput: boolean;
 }
@@ -39,15 +37,13 @@ function having<R extends object>(rows: R[], text: string): R[] {
 }
 
 /** A cluster's running work by user, the results of its background jobs, and its connected sessions. */
-export function ActivityView({ clusterId, end, mayEnd, mayReadOutput }: Props) {
+export function ActivityView({ clusterId, mayEnd, mayReadOutput }: Props) {
   const t = useT();
   const [text, setText] = useState('');
   const [asked, setAsked] = useState<Ending>();
   const [opened, setOpened] = useState<ScheduledJob>();
   const [ended, setEnded] = useState<ReadonlySet<string>>(new Set());
-  const { data, error, refetch } = useRead<Activity>(['work', clusterId], `/api/clusters/${clusterId}/work`, {
-    refetchInterval: renewMs,
-  });
+  const { data, error, refetch } = useRequest('getWork', { clusterId }, { refetchInterval: renewMs });
   if (!data) return <Pending error={error} label={{ en: 'loading…', zh: '正在查询各节点…' }} />;
   if (data.nodes === 0)
     return (
@@ -113,7 +109,6 @@ export function ActivityView({ clusterId, end, mayEnd, mayReadOutput }: Props) {
         <StopDialog
           clusterId={clusterId}
           ending={asked}
-          end={end}
           onEnded={() => {
             setEnded((before) => new Set([...before, keyOf(asked)]));
             void refetch();

@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { Pending } from '@/components/operations/configure/pending';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
@@ -34,8 +34,7 @@ interface Props {
 /** What a scheduled job printed in its last run. Opens on mount. */
 export function OutputDialog({ clusterId, job: { node, id }, onClose }: Props): ReactNode {
   const t = useT();
-  const address = `/api/clusters/${clusterId}/work/output?${new URLSearchParams({ node, id })}`;
-  const { data, error } = useRead<JobOutput>([address], address, { gcTime: 0, retry: false });
+  const { data, error } = useRequest('getJobOutput', { clusterId, node, id }, { gcTime: 0, retry: false });
   return (
     <Dialog open wide onClose={onClose} title={t({ en: `Last output of ${id}`, zh: `${id} 最近一次的输出` })}>
       {data ? <p className="wrap-anywhere">{t(about(data, node))}</p> : <Pending error={error} />}

@@ -1,6 +1,6 @@
 'use client';
 
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -16,16 +16,15 @@ export interface Ending extends Omit<StopActivityInput, 'clusterId'> {
 interface Props {
   clusterId: string;
   ending: Ending;
-  end: Action<StopActivityInput, void>;
   onEnded: () => void;
   onClose: () => void;
 }
 
 /** Confirms stopping a query, job or session. Opens on mount. */
-export function StopDialog({ clusterId, ending, end, onEnded, onClose }: Props) {
+export function StopDialog({ clusterId, ending, onEnded, onClose }: Props) {
   const t = useT();
   const { kind, node, id, user, about } = ending;
-  const { run, busy, error } = useAction(end, {
+  const { run, busy, error } = useAction('stopWork', {
     done: () => {
       onEnded();
       onClose();

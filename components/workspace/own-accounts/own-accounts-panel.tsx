@@ -2,14 +2,14 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { OwnAccountsInput } from '@/lib/workspace/query/own-account';
 import { type AccountChoice, accountWords, OwnAccountsField } from './own-accounts-field';
 
 interface SettingProps {
@@ -20,21 +20,20 @@ interface SettingProps {
   atOnce: boolean;
   /** Shows only the choice until the user opens it. */
   folded: boolean;
-  save: Action<OwnAccountsInput, void>;
 }
 
+const settingOf = (choice: AccountChoice) => ({ on: choice === 'own', operators: choice !== 'shared' });
+
 /** The cluster's setting for own accounts. */
-export function OwnAccountsPanel({ clusterId, saved, mayLoosen, atOnce, folded, save }: SettingProps) {
+export function OwnAccountsPanel({ clusterId, saved, mayLoosen, atOnce, folded }: SettingProps) {
   const t = useT();
   const router = useRouter();
   const [choice, setChoice] = useState(saved);
-  const { run, busy, error } = useAction(save, {
+  const { run, busy, error } = useAction(useSave('setQueryAccounts', settingOf(saved)), {
     success: { en: 'Saved.', zh: '已保存。' },
     done: () => router.refresh(),
-    failed: () => setChoice(saved),
   });
-  const store = (chosen: AccountChoice) =>
-    run({ clusterId, on: chosen === 'own', operators: chosen !== 'shared' });
+  const store = (chosen: AccountChoice) => run({ clusterId, ...settingOf(chosen) });
   const choose = (chosen: AccountChoice) => {
     setChoice(chosen);
     if (atOnce) store(chosen);
@@ -44,7 +43,7 @@ export function OwnAccountsPanel({ clusterId, saved, mayLoosen, atOnce, folded, 
     <Form className="flex flex-col gap-3 p-4" onSubmit={() => store(choice)}>
       <OwnAccountsField value={choice} loosest={mayLoosen ? 'shared' : saved} onChange={choose} />
       <ErrorNotice error={error} />
-      {choice === saved || atOnce ? null : (
+      {choice === saved || (atOnce && !error) ? null : (
         <div className="flex items-center gap-3">
           <Button type="submit" kind="primary" busy={busy}>
             {t({ en: 'Save', zh: '保存' })}

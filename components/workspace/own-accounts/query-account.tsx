@@ -2,22 +2,21 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { OwnLoginInput } from '@/lib/workspace/query/own-account';
 
 /** Asks for the user's own DolphinDB account. */
-export function QueryLogin({ clusterId, logIn }: { clusterId: string; logIn: Action<OwnLoginInput, void> }) {
+export function QueryLogin({ clusterId }: { clusterId: string }) {
   const t = useT();
   const [user, setUser] = useState('');
   const [password, setPassword] = useState('');
   // The page reloads, because the query cache holds what the previous account could see.
-  const { run, busy, error } = useAction(logIn, {
+  const { run, busy, error } = useAction('logInToQuery', {
     done: () => location.reload(),
     failed: () => setPassword(''),
   });
@@ -58,17 +57,11 @@ export function QueryLogin({ clusterId, logIn }: { clusterId: string; logIn: Act
   );
 }
 
-interface LoggedInProps {
-  clusterId: string;
-  user: string;
-  logOut: Action<{ clusterId: string }, void>;
-}
-
 /** Names the DolphinDB account that runs the user's scripts. */
-export function LoggedInAs({ clusterId, user, logOut }: LoggedInProps) {
+export function LoggedInAs({ clusterId, user }: { clusterId: string; user: string }) {
   const t = useT();
   const router = useRouter();
-  const { run, busy, error } = useAction(logOut, { done: () => router.refresh() });
+  const { run, busy, error } = useAction('logOutOfQuery', { done: () => router.refresh() });
   return (
     <div className="flex flex-wrap items-center gap-3">
       <p className="text-muted">

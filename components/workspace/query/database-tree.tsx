@@ -1,10 +1,9 @@
 'use client';
 
 import { Database, Table2 } from 'lucide-react';
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import { shellAddress } from './requests';
 
 interface Entry {
   path: string;
@@ -13,14 +12,12 @@ interface Entry {
 
 /** Returns the databases and tables a node sees. Refetches when `again` changes. */
 export function useDatabases(clusterId: string, alias: string, again?: number) {
-  return useRead<Entry[]>(
-    ['databases', clusterId, alias, again],
-    `${shellAddress(clusterId)}?alias=${encodeURIComponent(alias)}`,
-    {
-      enabled: alias !== '',
-      retry: 0,
-    },
-  );
+  const node = { clusterId, alias };
+  return useRequest('listNodeDatabases', node, {
+    queryKey: ['listNodeDatabases', node, again],
+    enabled: alias !== '',
+    retry: 0,
+  });
 }
 
 const max = 200;

@@ -1,21 +1,17 @@
 'use client';
 
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import type { PastQuery } from '@/lib/workspace/query/history';
-import { shellAddress } from './requests';
 
 /** The user's earlier queries on this cluster. A click opens one in a new tab. */
 export function PastQueries({ clusterId, onPick }: { clusterId: string; onPick: (past: PastQuery) => void }) {
   const t = useT();
   const when = useWhen();
-  const { data = [] } = useRead<PastQuery[]>(
-    ['query-history', clusterId],
-    shellAddress(clusterId, '/history'),
-  );
+  const { data = [] } = useRequest('listPastQueries', { clusterId });
   return (
     <Panel title={t({ en: 'My history', zh: '我的历史' })}>
       <ul className="max-h-80 divide-y divide-line overflow-y-auto text-[13px]">

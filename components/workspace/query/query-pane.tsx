@@ -3,18 +3,18 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Play, Square } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { shownError } from '@/components/form/requests';
+import { post, read, shownError } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { controlClass, Options } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { useToast } from '@/components/ui/toast';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
+import type { RequestName } from '@/lib/entry/api/requests';
 import type { NamedTable } from '@/lib/workspace/query/named-tables';
 import { Editor } from './editor';
 import type { Word } from './language';
-import { cancelScript, lastRun, openShell, type Ran, runScript, shellAddress } from './requests';
+import { lastRun, type Ran, runScript } from './requests';
 import { DoneBadge, ResultView } from './result-view';
 import type { QueryTab } from './tabs';
 import { Variables } from './variables';
@@ -48,12 +48,12 @@ function useSession(
     setRan(undefined);
     setRan(await answer);
     setRunning(false);
-    for (const key of ['query-history', 'databases', 'variables'])
-      void queries.invalidateQueries({ queryKey: [key, clusterId] });
+    for (const name of ['listPastQueries', 'listNodeDatabases', 'listShellVariables'] satisfies RequestName[])
+      void queries.invalidateQueries({ queryKey: [name, { clusterId }] });
   };
   const begin = async (script: string): Promise<Ran | undefined> => {
     try {
-      const { shellId } = await openShell(clusterId, { alias: node, shellId: shell?.id });
+      const { shellId } = await post('openShell', { clusterId, alias: node, shellId: shell?.id });
       setRenewed(shell !== undefined && shell.id !== shellId);
       keep({ id: shellId, node });
       return await runScript(clusterId, { alias: node, script, shellId }, { rows });
@@ -71,7 +71,9 @@ function useSession(
     },
     cancel: () => {
       if (shell)
-        cancelScript(clusterId, shell.id).catch((error) => toast('error', t(shownError(error).text)));
+        post('cancelScript', { clusterId, shellId: shell.id }).catch((error) =>
+          toast('error', t(shownError(error).text)),
+        );
     },
     ran,
     running,
@@ -85,15 +87,14 @@ const columnsKeptMs = 300_000;
 /** Returns a function that fetches a table's columns for completion. */
 function useColumns(clusterId: string, alias: string) {
   const queries = useQueryClient();
-  return ({ database, name }: NamedTable) =>
-    queries.fetchQuery({
-      queryKey: ['columns', clusterId, alias, database, name],
-      queryFn: () =>
-        fetchJson<Word[]>(
-          `${shellAddress(clusterId, '/words')}?${new URLSearchParams({ alias, database, name })}`,
-        ),
+  return ({ database, name }: NamedTable) => {
+    const table = { clusterId, alias, database, name };
+    return queries.fetchQuery({
+      queryKey: ['listTableColumns', table],
+      queryFn: () => read('listTableColumns', table),
       staleTime: columnsKeptMs,
     });
+  };
 }
 
 /** One script with its node, its result and its variables. */

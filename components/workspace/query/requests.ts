@@ -1,6 +1,6 @@
-import { shownError } from '@/components/form/requests';
+import { post, read, shownError } from '@/components/form/requests';
 import type { ShownError } from '@/components/ui/error-notice';
-import { fetchJson } from '@/lib/core/http/fetch-json';
+import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
 import type { DdbValue } from '@/lib/workspace/query/as-table';
 
 /** The outcome of a script. */
@@ -15,35 +15,6 @@ export interface Ran {
   error?: ShownError | undefined;
 }
 
-export interface Script {
-  alias: string;
-  script: string;
-  shellId?: string | undefined;
-  completes?: 'database' | 'query' | undefined;
-}
-
-/** Returns the URL of a cluster's shell API. */
-export const shellAddress = (clusterId: string, part = '') => `/api/clusters/${clusterId}/shell${part}`;
-
-/** Returns a page of a shell's last result, or of one of its table variables. */
-export function resultPage(
-  clusterId: string,
-  of: { shellId: string; variable?: string | undefined },
-  offset: number,
-  limit: number,
-): Promise<DdbValue> {
-  const query = new URLSearchParams({ shellId: of.shellId, offset: String(offset), limit: String(limit) });
-  if (of.variable) query.set('variable', of.variable);
-  return fetchJson<DdbValue>(`${shellAddress(clusterId)}?${query}`);
-}
-
-/** Opens a shell on a node, so that scripts in it can be cancelled. Reuses the given shell if it is still open. */
-export const openShell = (clusterId: string, shell: { alias: string; shellId?: string | undefined }) =>
-  fetchJson<{ shellId: string }>(shellAddress(clusterId, '/open'), { body: shell });
-
-export const cancelScript = (clusterId: string, shellId: string) =>
-  fetchJson<null>(shellAddress(clusterId, '/cancel'), { body: { shellId } });
-
 interface Shown {
   /** Number of result rows shown initially. */
   rows: number;
@@ -53,7 +24,7 @@ interface Shown {
 /** Returns a script's result or error. Never throws. */
 async function outcomeOf(
   clusterId: string,
-  asked: Promise<Ran & { shellId: string }>,
+  asked: Promise<ResultOf<'runScript'>>,
   { rows, variable }: Shown,
 ): Promise<Ran> {
   const ranAt = Date.now();
@@ -61,7 +32,11 @@ async function outcomeOf(
     const { prints, durationMs, shellId, result } = await asked;
     const ran: Ran = { prints, durationMs, shellId, ranAt };
     if (variable && result?.form === 'void')
-      return { ...ran, variable, result: await resultPage(clusterId, { shellId, variable }, 0, rows) };
+      return {
+        ...ran,
+        variable,
+        result: await read('getResultPage', { clusterId, shellId, variable, offset: 0, limit: rows }),
+      };
     if (result?.form !== 'table') return { ...ran, ...(result && { result }) };
     return { ...ran, result: { ...result, rows: result.rows.slice(0, rows) } };
   } catch (error) {
@@ -70,14 +45,14 @@ async function outcomeOf(
 }
 
 /** Runs a script and returns its outcome. Never throws. */
-export const runScript = (clusterId: string, script: Script, shown: Shown): Promise<Ran> =>
-  outcomeOf(clusterId, fetchJson(shellAddress(clusterId), { body: script }), shown);
+export const runScript = (
+  clusterId: string,
+  script: Omit<InputOf<'runScript'>, 'clusterId'>,
+  shown: Shown,
+): Promise<Ran> => outcomeOf(clusterId, post('runScript', { clusterId, ...script }), shown);
 
 /** Waits for a shell's running script and returns the outcome of its last script. Returns undefined if the shell has closed. */
 export async function lastRun(clusterId: string, shellId: string, shown: Shown): Promise<Ran | undefined> {
-  const asked = fetchJson<Ran & { shellId: string }>(
-    `${shellAddress(clusterId, '/outcome')}?shellId=${shellId}`,
-  );
-  const ran = await outcomeOf(clusterId, asked, shown);
+  const ran = await outcomeOf(clusterId, read('getScriptOutcome', { clusterId, shellId }), shown);
   return ran?.error?.code === 'SHELL-GONE' ? undefined : ran;
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react';
 import uPlot from 'uplot';
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, controlClass, Options } from '@/components/ui/field';
 import { Plot, timeTicks } from '@/components/ui/plot';
@@ -10,7 +10,6 @@ import { Spinner } from '@/components/ui/spinner';
 import { toggled } from '@/components/ui/toggled';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type Chart, type ChartOptions, chartOf, isNumeric, type Points } from '@/lib/workspace/query/chart';
-import { shellAddress } from './requests';
 
 const colours = ['accent', 'attention', 'running', 'failed'];
 const dashes = [[], [6, 3], [2, 3], [10, 3, 2, 3]];
@@ -202,14 +201,12 @@ function Choices({
 export default function ResultChart({ clusterId, shellId, ranAt, settings, onChange }: Props) {
   const t = useT();
   const locale = useLocale();
-  const { data: points, error } = useRead<Points | null>(
-    ['points', clusterId, shellId, ranAt],
-    `${shellAddress(clusterId, '/points')}?shellId=${shellId}`,
-    {
-      staleTime: Number.POSITIVE_INFINITY,
-      retry: 0,
-    },
-  );
+  const shell = { clusterId, shellId };
+  const { data: points, error } = useRequest('getResultPoints', shell, {
+    queryKey: ['getResultPoints', shell, ranAt],
+    staleTime: Number.POSITIVE_INFINITY,
+    retry: 0,
+  });
   const chart = useMemo(() => points && chartOf(points, settings), [points, settings]);
   const data = useMemo(() => chart && aligned(chart), [chart]);
   if (error) return <ErrorNotice error={shownError(error)} />;

@@ -2,7 +2,7 @@
 
 import { ChartLine, Download } from 'lucide-react';
 import { useState } from 'react';
-import { shownError } from '@/components/form/requests';
+import { addressOf, read, shownError } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
@@ -12,7 +12,7 @@ import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
 import { asTable, type DdbValue } from '@/lib/workspace/query/as-table';
 import { type ChartOptions, isNumeric } from '@/lib/workspace/query/chart';
-import { type Ran, resultPage, shellAddress } from './requests';
+import type { Ran } from './requests';
 import { ResultTable } from './result-table';
 
 const ResultChart = lazily(() => import('./result-chart'));
@@ -56,7 +56,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
     if (!shellId) return;
     setBusy(true);
     setError(undefined);
-    await resultPage(clusterId, { shellId, variable }, offset, rows)
+    await read('getResultPage', { clusterId, shellId, variable, offset, limit: rows })
       .then(setValue)
       .catch((thrown) => setError(shownError(thrown)));
     setBusy(false);
@@ -108,7 +108,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
         {shellId && !variable ? (
           <a
             className={buttonClass('quiet', true)}
-            href={`${shellAddress(clusterId, '/export')}?shellId=${shellId}`}
+            href={addressOf('exportResult', { clusterId, shellId })}
             download
           >
             <Download aria-hidden className="size-3.5" />

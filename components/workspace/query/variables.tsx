@@ -1,20 +1,14 @@
 'use client';
 
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { Table, Td } from '@/components/ui/table';
 import { bytes } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
-import type { Variable } from '@/lib/workspace/query/shell';
-import { shellAddress } from './requests';
 
 /** The variables of a session. */
 export function Variables({ clusterId, shellId }: { clusterId: string; shellId: string }) {
   const t = useT();
-  const { data = [] } = useRead<Variable[]>(
-    ['variables', clusterId, shellId],
-    `${shellAddress(clusterId, '/variables')}?shellId=${shellId}`,
-    { retry: 0 },
-  );
+  const { data = [] } = useRequest('listShellVariables', { clusterId, shellId }, { retry: 0 });
   if (data.length === 0) return null;
   const heads = [
     { en: 'Name', zh: '名称' },

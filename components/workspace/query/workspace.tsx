@@ -2,7 +2,7 @@
 
 import { Plus, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Button } from '@/components/ui/button';
@@ -13,7 +13,6 @@ import { DatabaseTree, useDatabases } from './database-tree';
 import type { Word } from './language';
 import { PastQueries } from './past-queries';
 import { QueryPane } from './query-pane';
-import { shellAddress } from './requests';
 import { useQueryTabs } from './tabs';
 
 const selectFrom = (database: string, table: string) =>
@@ -21,14 +20,10 @@ const selectFrom = (database: string, table: string) =>
 
 /** Returns a node's completions: its functions and tables. */
 function useWords(clusterId: string, node: string, tables: { path: string; tables: string[] }[]): Word[] {
-  const { data = [] } = useRead<Word[]>(
-    ['functions', clusterId, node],
-    `${shellAddress(clusterId, '/words')}?alias=${encodeURIComponent(node)}`,
-    {
-      enabled: node !== '',
-      staleTime: Number.POSITIVE_INFINITY,
-      retry: 0,
-    },
+  const { data = [] } = useRequest(
+    'listNodeFunctions',
+    { clusterId, alias: node },
+    { enabled: node !== '', staleTime: Number.POSITIVE_INFINITY, retry: 0 },
   );
   const loads = tables.flatMap(({ path, tables: names }) =>
     names.map((name): Word => ({ label: `loadTable("${path}", "${name}")`, type: 'class' })),

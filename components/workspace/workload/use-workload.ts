@@ -1,15 +1,21 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { shownError } from '@/components/form/requests';
+import { addressOf, shownError } from '@/components/form/requests';
 import { offline, type ShownError } from '@/components/ui/error-notice';
-import { fetchLines } from '@/lib/core/http/fetch-lines';
-import type { Period, WorkloadEvent } from '@/lib/workspace/workload/types';
+import { fetchEvents } from '@/lib/core/http/fetch-events';
+import type { Period, Workload, WorkloadProgress } from '@/lib/workspace/workload/types';
 
 export type WorkloadState =
-  | Exclude<WorkloadEvent, { type: 'error' }>
+  | ({ type: 'progress' } & WorkloadProgress)
+  | { type: 'result'; workload: Workload }
   | { type: 'failed'; error: ShownError }
   | { type: 'cancelled' };
+
+type WorkloadEvent =
+  | { event: 'progress'; data: WorkloadProgress }
+  | { event: 'result'; data: Workload }
+  | { event: 'problem'; data: ShownError };
 
 const begun: WorkloadState = { type: 'progress', readBytes: 0, totalBytes: 0 };
 
@@ -19,9 +25,10 @@ async function read(
   tell: (reading: WorkloadState) => void,
 ): Promise<void> {
   try {
-    for await (const event of fetchLines<WorkloadEvent>(address, signal)) {
-      tell(event.type === 'error' ? { type: 'failed', error: { ...event, text: event.message } } : event);
-      if (event.type !== 'progress') return;
+    for await (const { event, data } of fetchEvents<WorkloadEvent>(address, signal)) {
+      if (event === 'result') return tell({ type: 'result', workload: data });
+      if (event === 'problem') return tell({ type: 'failed', error: data });
+      tell({ type: 'progress', ...data });
     }
     tell({ type: 'failed', error: offline });
   } catch (error) {
@@ -37,7 +44,7 @@ interface Workloads {
 
 /** Reads a period's workload once. Another period, or leaving the page, cancels the request. */
 export function useWorkload(clusterId: string, { from, to }: Period): Workloads {
-  const address = `/api/clusters/${clusterId}/workload?from=${from}&to=${to}`;
+  const address = addressOf('streamQueries', { clusterId, from: from.toFixed(), to: to.toFixed() });
   const [tries, setTries] = useState(0);
   const [latest, setLatest] = useState<{ request: string; reading: WorkloadState }>();
   const request = `${tries} ${address}`;

@@ -12,7 +12,7 @@ test.each(saves)('%s saves nothing with an outdated version', async (name) => {
   const inputs = await cases[name](target);
   const version = await expectOutdatedRefused('ann', name, inputs);
   if (!allRequests.get(name).path) return;
-  expect(JSON.stringify(await get(inputs.readAt))).toContain(`"version":"${version}"`);
+  expect(JSON.stringify(await get(inputs.readAt))).toMatch(new RegExp(`[vV]ersion":"${version}"`));
 });
 
 test.each(saves)('%s audits its note, its values and its refusal', async (name) => {

@@ -83,12 +83,14 @@ export async function serverGroups(session: DdbSession, options: CallOptions = {
   }));
 }
 
-/** Returns the permissions of one user or group, and which permissions the server has columns for. A user has no members. */
+/** Returns one user or group, and which permissions the server has columns for. A user has no members. */
 export async function serverHolder(
   session: DdbSession,
   name: string,
   options: CallOptions,
-): Promise<{ members: string[]; rights: AccountRight[]; reported: string[] } | undefined> {
+): Promise<
+  { members: string[]; rights: AccountRight[]; limits: UserLimits; reported: string[] } | undefined
+> {
   const isGroup = texts(await session.call('getGroupList', [], options)).includes(name);
   if (!isGroup && !texts(await session.call('getUserList', [], options)).includes(name)) return undefined;
   const value = isGroup
@@ -99,6 +101,7 @@ export async function serverHolder(
     row && {
       members: list(row.users),
       rights: readRights(row),
+      limits: readLimits(row),
       reported: Object.keys(row).map((column) => column.replace(/_(allowed|denied)$/, '')),
     }
   );

@@ -263,13 +263,14 @@ export async function shellVariables(id: string, owner: string): Promise<DdbValu
 
 /**
  * Cancels a shell's running script on behalf of `by`. Uses a second session of the same user, because the first is
- * busy with the call. The shell and its variables are kept.
+ * busy with the call. The shell and its variables are kept. Returns the shell's place.
  */
-export async function cancelShell(id: string, owner: string, by: string): Promise<void> {
+export async function cancelShell(id: string, owner: string, by: string): Promise<string> {
   const shell = find(id, owner);
   shell.stoppedBy = by;
   const jobs = `deckJobs = exec rootJobId from getConsoleJobs() where sessionId = ${shell.session.id}\nif (size(deckJobs))\n    cancelConsoleJob(deckJobs)\n`;
   await closeAfter(await shell.connect(), (second) => second.run(jobs, { timeoutMs: 10_000 }));
+  return shell.place;
 }
 
 /** Closes the shells that match and cancels their scripts on behalf of `by`. */

@@ -12,13 +12,14 @@ import {
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { ASK, audited, onAccount, requireOther } from './change';
+import { ASK, audited, type Changed, onAccount, requireOther } from './change';
 import { isCovered, isListed, showsChange, takesAway, twinsOf } from './listed-rights';
 import { noSuchAccount } from './no-such-account';
 import { isOnNode, namesOf } from './objects';
 import { requireVersion } from './require-version';
 import { objectOf } from './right-object';
 import { CATALOGS, rights, rightsOn } from './rights';
+import { savedRights } from './saved';
 import { objectWords, type RightChange, type Verified } from './types';
 
 /** Returns the object as the server spells it. Throws ACCOUNT-RIGHT-OBJECT if it does not exist. */
@@ -88,7 +89,7 @@ export async function setRight(
   leader: DdbSession,
   own: string,
   asked: RightChange,
-  isRepeat = false,
+  { isRepeat = false, changed }: { isRepeat?: boolean; changed?: Changed },
 ): Promise<Verified> {
   const { how, name, right } = asked;
   const { code, since } = rights[right];
@@ -103,7 +104,11 @@ export async function setRight(
   if (how === 'revoke' && !isListed(change, before, schemas) && isCovered(change, before, schemas))
     throw widerApplies(change);
   await changeServerRight(leader, how, { name, code, object: change.object });
-  const readBack = async () => showsChange(change, await holderNamed(leader, name), schemas);
+  const readBack = async () => {
+    const after = await holderNamed(leader, name);
+    changed?.(savedRights(before), savedRights(after));
+    return showsChange(change, after, schemas);
+  };
   let isShown = await readBack();
   for (const twin of how === 'revoke'
     ? twinsOf(change).filter((each) => rightsOn(number).includes(each))
@@ -142,11 +147,15 @@ export async function changeRight(input: RightChange, actor: Actor): Promise<Ver
   const object = objectOf(input);
   const details = { how, right, ...(object && { object }) };
   const change = { ...input, object };
-  const { copies, ...result } = await audited('account.right', { clusterId, name, details }, actor, () =>
-    onAccount(input, async (leader, own) => ({
-      copies: await keptCopies(leader, change),
-      ...(await setRight(leader, own, change)),
-    })),
+  const { copies, ...result } = await audited(
+    'account.right',
+    { clusterId, name, details },
+    actor,
+    (changed) =>
+      onAccount(input, async (leader, own) => ({
+        copies: await keptCopies(leader, change),
+        ...(await setRight(leader, own, change, { changed })),
+      })),
   );
   for (const copy of copies) await changeRight({ ...input, object: copy }, actor);
   return result;

@@ -22,6 +22,9 @@ interface Change extends AccountRef {
   record?: DisabledRecord;
 }
 
+/** Gives the audit entry the values before and after a change. */
+export type Changed = (before: unknown, after: unknown) => void;
+
 /** Rejects changes to the account that Deck uses, because Deck could lock itself out. */
 export function requireOther(names: string[], own: string): void {
   if (!names.includes(own)) return;
@@ -52,20 +55,24 @@ export function audited<T>(
   action: AuditRecord['action'],
   { clusterId, name, details, record }: Change,
   actor: Actor,
-  work: () => Promise<T>,
+  work: (changed: Changed) => Promise<T>,
 ): Promise<T> {
   return singleton('account-turns', keyedMutex)(`${clusterId} ${name}`, async () => {
     const cluster = await resolveCluster(clusterId);
+    let change: AuditRecord['change'];
     const entry = (): AuditRecord => ({
       action,
       ...about('cluster', clusterId, cluster.name),
       details: { account: name, ...details },
+      change,
     });
     let result: T;
     try {
       await changeLock()?.beforeChange(clusterId);
       await requireFeature(clusterId, 'changeAccounts');
-      result = await work();
+      result = await work((before, after) => {
+        change = { before, after };
+      });
     } catch (error) {
       await writeAudit(db(), actor, { ...entry(), outcome: outcomeAfter(error) });
       throw error;
@@ -83,7 +90,9 @@ export function change(
   action: AuditRecord['action'],
   what: Change,
   actor: Actor,
-  work: (session: DdbSession, own: string) => Promise<void>,
+  work: (session: DdbSession, own: string, changed: Changed) => Promise<void>,
 ): Promise<void> {
-  return audited(action, what, actor, () => onAccount(what, work));
+  return audited(action, what, actor, (changed) =>
+    onAccount(what, (session, own) => work(session, own, changed)),
+  );
 }

@@ -52,5 +52,5 @@ export async function correct(
   // Only a deleted account can have lost a permission that Deck does not know, and its password no longer works.
   if (!known) return;
   const change = { clusterId, name, how, right: known, object };
-  await setRight(leader, own, { ...change, object: objectOf(change) }, true);
+  await setRight(leader, own, { ...change, object: objectOf(change) }, { isRepeat: true });
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
 import { closeAfter } from '@/lib/core/async/closing';
-import { accountRoutes } from '@/lib/entry/api/routes/accounts';
+import { accounts } from '@/lib/entry/api/requests/accounts';
 import { db } from '@/lib/platform/db/client';
 import { fromServerText } from '@/lib/protocols/dolphindb/errors';
 import { type DdbArg, type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
@@ -103,8 +103,8 @@ test('disabling revokes the account’s tokens and locks it, and a new password 
   });
   expect(await tokenWorks(token)).toBe(true);
 
-  const route = accountRoutes.find(({ id }) => id === 'disableAccount');
-  expect(route?.response.parse(await route.handle({ params: eve, actor: anna } as never))).toEqual({
+  const { output, run } = accounts.disableAccount;
+  expect(output?.parse(await run(eve, anna))).toEqual({
     done: true,
     revokedTokens: [token.id],
     locked: true,

@@ -6,10 +6,11 @@ import { type ServerAccount, serverAccounts } from '@/lib/protocols/dolphindb/ac
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { defaultLimits, type LimitName, setServerLimit } from '@/lib/protocols/dolphindb/user-limits';
-import { ASK, audited, requireOther } from './change';
+import { ASK, audited, type Changed, requireOther } from './change';
 import { LIMITS, limitNames } from './limit-table';
 import { noSuchAccount } from './no-such-account';
 import { requireVersion } from './require-version';
+import { savedLimits } from './saved';
 import type { LimitsChange, Verified } from './types';
 
 async function accountNamed(session: DdbSession, name: string): Promise<ServerAccount> {
@@ -37,7 +38,12 @@ function unchanged(name: string, limits: LimitName[]): AppError {
   });
 }
 
-async function apply(session: DdbSession, own: string, change: LimitsChange): Promise<Verified> {
+async function apply(
+  session: DdbSession,
+  own: string,
+  change: LimitsChange,
+  changed: Changed,
+): Promise<Verified> {
   const { name } = change;
   const { number } = await version(session, ASK);
   const given = limitNames.filter((limit) => change[limit] !== undefined);
@@ -52,6 +58,7 @@ async function apply(session: DdbSession, own: string, change: LimitsChange): Pr
   for (const each of wanted)
     if (before.limits[each.limit] !== each.value) await setServerLimit(session, { user: name, ...each }, ASK);
   const { limits } = await accountNamed(session, name);
+  changed(savedLimits(before), savedLimits({ limits }));
   const reported = wanted.filter(({ limit }) => limits[limit] !== undefined);
   const wrong = reported.filter(({ limit, value }) => limits[limit] !== value).map(({ limit }) => limit);
   if (wrong.length > 0) throw unchanged(name, wrong);
@@ -69,7 +76,7 @@ export function setLimits(change: LimitsChange, actor: Actor): Promise<Verified>
       .filter((limit) => change[limit] !== undefined)
       .map((limit) => [limit, change[limit] ?? { en: 'default', zh: '默认值' }]),
   );
-  return audited('account.limits', { clusterId, name, details }, actor, () =>
-    onClusterLeader(clusterId, (session, own) => apply(session, own, change)),
+  return audited('account.limits', { clusterId, name, details }, actor, (changed) =>
+    onClusterLeader(clusterId, (session, own) => apply(session, own, change, changed)),
   );
 }

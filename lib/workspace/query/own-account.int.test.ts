@@ -92,7 +92,7 @@ test('scripts run with the user’s permissions, in that browser session only, a
 });
 
 test('logging out and signing out forget the password and close its sessions', async () => {
-  for (const leave of [() => logOut(id, otto), () => endStreamsOfSession(otto)]) {
+  for (const leave of [() => logOut(id, otto, operator), () => endStreamsOfSession(otto)]) {
     await asEve();
     const { shellId } = await run('x = 1');
     await leave();

@@ -194,8 +194,15 @@ export async function logIn(
 }
 
 /** Forgets a user's DolphinDB password, and stops the scripts that run with it. */
-export async function logOut(clusterId: string, requester: Requester): Promise<void> {
-  await logins().get(keyOf(clusterId, requester))?.end(requester.name);
+export async function logOut(clusterId: string, requester: Requester, actor: Actor): Promise<void> {
+  const login = logins().get(keyOf(clusterId, requester));
+  if (!login) return;
+  await login.end(requester.name);
+  await writeAudit(db(), actor, {
+    action: 'cluster.query-logout',
+    ...about('cluster', clusterId, (await resolveCluster(clusterId)).name),
+    details: { account: login.user },
+  });
 }
 
 export interface QueryLoginState {
@@ -249,7 +256,8 @@ export async function setOwnAccounts(
   const operators = on || input.operators === true;
   const wanted = strictness({ on, operators });
   const changed = await db().$transaction(async (tx) => {
-    const before = strictness(await ownAccountsOf(clusterId, tx));
+    const saved = await ownAccountsOf(clusterId, tx);
+    const before = strictness(saved);
     if (wanted < before && actor.role !== 'administrator') throw roleTooLow('administrator', actor.role);
     if (wanted === before) return false;
     const data = { ownAccounts: on, operatorAccounts: operators };
@@ -257,6 +265,7 @@ export async function setOwnAccounts(
     await writeAudit(tx, actor, {
       action: ACTIONS[wanted as 0 | 1 | 2],
       ...about('cluster', clusterId, name),
+      change: { before: saved, after: { on, operators } },
     });
     return true;
   });

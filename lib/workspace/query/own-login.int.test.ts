@@ -37,7 +37,7 @@ beforeEach(async () => {
   open = vi.spyOn(sessions, 'openSignedIn').mockResolvedValue({ close() {} });
 });
 afterEach(async () => {
-  await logOut(clusterId, requester);
+  await logOut(clusterId, requester, operator);
   vi.restoreAllMocks();
 });
 

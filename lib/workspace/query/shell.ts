@@ -140,8 +140,11 @@ export async function runClusterScript(
     outcome: 'begun',
     details,
   });
-  const note = (data: { outcome: 'ok' | 'failed' | 'refused'; details?: object }) =>
-    db().auditEntry.update({ where: { id }, data });
+  const end = async (outcome: 'ok' | 'failed' | 'refused', more?: object): Promise<void> => {
+    const data = { outcome, details: { ...details, ...more, ...(actor.note && { note: actor.note }) } };
+    await db().auditEntry.update({ where: { id }, data });
+    actor.outcomes?.add(outcome);
+  };
   try {
     await requireScriptsAllowed(request.clusterId, own?.user);
     const { shellId, script } = request;
@@ -149,11 +152,10 @@ export async function runClusterScript(
     const wanted = { shellId, owner: requester.id, script, place: locationOf(request), login: own?.id };
     const answer = await runInSomeShell(wanted, connect, { timeoutMs: scriptMs });
     await remember(request);
-    await note({ outcome: 'ok' });
+    await end('ok');
     return answer;
   } catch (error) {
-    const ended = isDdbError(error, 'DDB-CANCELLED') && { outcome: error.text };
-    await note({ outcome: outcomeAfter(error), details: { ...details, ...ended } });
+    await end(outcomeAfter(error), isDdbError(error, 'DDB-CANCELLED') ? { outcome: error.text } : {});
     throw error;
   }
 }
@@ -203,8 +205,14 @@ export async function variablesOf(shellId: string, owner: string): Promise<Varia
 }
 
 /** Cancels the script running in a shell. Throws SHELL-GONE. */
-export const cancelScript = (shellId: string, owner: string, by: string): Promise<void> =>
-  cancelShell(shellId, owner, by);
+export async function cancelScript(shellId: string, requester: Requester, actor: Actor): Promise<void> {
+  const [clusterId = '', node] = (await cancelShell(shellId, requester.id, requester.name)).split(' ');
+  await writeAudit(db(), actor, {
+    action: 'cluster.script-cancel',
+    ...about('cluster', clusterId, (await resolveCluster(clusterId)).name),
+    details: { node },
+  });
+}
 
 /** Returns the outcome of a shell's last script once it has finished. Throws SHELL-GONE, or the script's own error. */
 export const lastAnswer = async (shellId: string, owner: string): Promise<ScriptAnswer> => ({

@@ -1,31 +1,24 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { type PublicError, publicError } from '@/lib/core/http/http';
+import { publicError } from '@/lib/core/http/http';
 import { eventStreamHeaders } from '@/lib/core/http/sse';
-import type { Workload, WorkloadProgress } from './types';
+import { forScripts } from '@/lib/core/remedies/for-scripts';
+import { withRemedies } from '@/lib/core/remedies/remedies';
+import type { WorkloadProgress } from './types';
 
 const REPORT_MS = 250;
 /** Progress is repeated while nothing moves, so that no proxy closes the stream. */
 const REPEAT_MS = 5000;
 
-export interface Watched {
+interface Watched {
   signal: AbortSignal;
   onProgress(progress: WorkloadProgress): void;
 }
 
-/** How a stream writes its events. */
-export interface Wording {
-  contentType: string;
-  progress(progress: WorkloadProgress): string;
-  result(workload: Workload): string;
-  error(error: PublicError): string;
-}
-
 /** Streams the progress of `work`, then its result or error. Closing the stream cancels the work. */
 export function progressResponse(
-  wording: Wording,
-  caller: AbortSignal,
-  work: (watched: Watched) => Promise<Workload>,
+  { signal: caller, isForScript }: { signal: AbortSignal; isForScript: boolean },
+  work: (watched: Watched) => Promise<object>,
 ): Response {
   const stop = new AbortController();
   const { signal } = stop;
@@ -35,12 +28,13 @@ export function progressResponse(
     let progress: WorkloadProgress = { readBytes: 0, totalBytes: 0 };
     let sent = progress;
     let sentAt = 0;
-    const write = (text: string) => signal.aborted || controller.enqueue(Buffer.from(text));
+    const write = (event: string, data: object) =>
+      signal.aborted || controller.enqueue(Buffer.from(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`));
     const report = () => {
       if (progress === sent && sentAt && performance.now() - sentAt < REPEAT_MS) return;
       sent = progress;
       sentAt = performance.now();
-      write(wording.progress(progress));
+      write('progress', progress);
     };
     const timer = setInterval(report, REPORT_MS);
     const forget = onShutdown(cancel);
@@ -53,9 +47,11 @@ export function progressResponse(
       };
       const workload = await work({ signal, onProgress });
       report();
-      write(wording.result(workload));
+      write('result', workload);
     } catch (error) {
-      if (!signal.aborted) write(wording.error(publicError(error)));
+      if (signal.aborted) return;
+      const problem = withRemedies(publicError(error));
+      write('problem', isForScript ? forScripts(problem) : problem);
     } finally {
       clearInterval(timer);
       forget();
@@ -70,5 +66,5 @@ export function progressResponse(
       cancel();
     },
   });
-  return new Response(body, { headers: { ...eventStreamHeaders, 'Content-Type': wording.contentType } });
+  return new Response(body, { headers: eventStreamHeaders });
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Remedy, Text } from '@/lib/core/text';
+import type { Text } from '@/lib/core/text';
 
 /** Epoch ms on Deck's clock. `to` is excluded. */
 export interface Period {
@@ -77,9 +77,3 @@ export interface WorkloadProgress {
   readBytes: number;
   totalBytes: number;
 }
-
-/** One line of the stream that answers a request for a workload. The last one is a result or an error. */
-export type WorkloadEvent =
-  | ({ type: 'progress' } & WorkloadProgress)
-  | { type: 'result'; workload: Workload }
-  | { type: 'error'; code: string; message: Text; remedy?: Remedy };

@@ -9,22 +9,9 @@ import { can } from '@/lib/core/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { confirmAccountAction, renewAccountAction, updateDraftAction } from '../../actions';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';
 import { OwnAccountsSetting } from '../query/own-accounts-setting';
-import {
-  changeRightAction,
-  createAccountAction,
-  createGroupAction,
-  deleteAccountAction,
-  deleteGroupAction,
-  disableAccountAction,
-  resetAccountPasswordAction,
-  setLimitsAction,
-  setMembersAction,
-  unlockAccountAction,
-} from './actions';
 
 export const metadata: Metadata = { title: 'Accounts · 账户' };
 
@@ -35,43 +22,21 @@ export default async function AccountsPage({ params }: { params: Promise<{ clust
   const mayChange = hasRole(user.role, 'administrator') && (await isEnabled(id, 'changeAccounts'));
   const t = await getT();
   const changePassword = (
-    <ChangePasswordButton
-      clusterId={id}
-      user={cluster.consoleUser}
-      rules={passwordRules(cluster.spec)}
-      renew={renewAccountAction}
-    />
+    <ChangePasswordButton clusterId={id} user={cluster.consoleUser} rules={passwordRules(cluster.spec)} />
   );
   return (
     <>
       <FeatureGate clusterId={id} feature="accounts">
         <FeatureGate clusterId={id} feature="changeAccounts" />
         <QueriesProvider>
-          <AccountsView
-            clusterId={id}
-            deckAccount={cluster.consoleUser}
-            mayChange={mayChange}
-            create={createAccountAction}
-            resetPassword={resetAccountPasswordAction}
-            disable={disableAccountAction}
-            remove={deleteAccountAction}
-            changeRight={changeRightAction}
-            setLimits={setLimitsAction}
-            unlock={unlockAccountAction}
-            groupActions={{
-              create: createGroupAction,
-              setMembers: setMembersAction,
-              remove: deleteGroupAction,
-            }}
-          />
+          <AccountsView clusterId={id} deckAccount={cluster.consoleUser} mayChange={mayChange} />
         </QueriesProvider>
       </FeatureGate>
       <OwnAccountsSetting clusterId={id} folded />
       {can(user.access, 'operator') ? (
         <AccountPanel
           cluster={cluster}
-          save={updateDraftAction}
-          confirm={can(user.access, 'administrator') ? confirmAccountAction : undefined}
+          mayConfirm={can(user.access, 'administrator')}
           actions={changePassword}
           note={t({
             en: ' If you have lost its password, click “Change password…”: you do not need the old one.',

@@ -1,7 +1,6 @@
 import { OwnAccountsPanel } from '@/components/workspace/own-accounts/own-accounts-panel';
 import { ownAccountsOf } from '@/lib/cluster/records/query-access';
 import { pageUser } from '@/lib/identity/auth/session';
-import { setOwnAccountsAction } from './actions';
 
 /** The setting that decides which account runs users' scripts. */
 export async function OwnAccountsSetting({
@@ -24,7 +23,6 @@ export async function OwnAccountsSetting({
       mayLoosen={user.role === 'administrator'}
       atOnce={atOnce}
       folded={folded}
-      save={setOwnAccountsAction}
     />
   );
 }

@@ -7,7 +7,6 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';
-import { stopActivityAction } from './actions';
 
 export const metadata: Metadata = { title: 'Jobs & sessions · 作业与会话' };
 
@@ -23,7 +22,7 @@ export default async function WorkPage({ params }: { params: Promise<{ clusterId
       <FeatureGate clusterId={id} feature="work">
         <FeatureGate clusterId={id} feature="endWork" />
         <QueriesProvider>
-          <ActivityView clusterId={id} end={stopActivityAction} mayEnd={mayEnd} mayReadOutput={seesScripts} />
+          <ActivityView clusterId={id} mayEnd={mayEnd} mayReadOutput={seesScripts} />
         </QueriesProvider>
       </FeatureGate>
     </div>

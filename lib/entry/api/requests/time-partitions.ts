@@ -1,8 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
+import { isAppError } from '@/lib/core/errors';
 import { databaseAges, timeDatabases } from '@/lib/old-data/ages/read';
 import { TableRef } from '@/lib/workspace/data/types';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Text } from '../schemas';
 
 const Size = z.object({
@@ -71,28 +72,29 @@ export const Dropped = z
   })
   .describe('Where the partitions are that a run of `drop-partitions` has dropped.');
 
-export const timePartitionRoutes: ApiRoute[] = [
-  route({
-    id: 'listTimePartitions',
-    method: 'GET',
+const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
+
+export const timePartitions = {
+  listTimePartitions: request({
+    ...read,
     path: '/clusters/{clusterId}/time-partitions',
-    tag: 'Clusters',
     summary: 'List the databases that are partitioned by time, with their size and retention',
-    role: 'viewer',
-    response: Databases,
-    handle: ({ params }) => timeDatabases(params.clusterId),
+    output: Databases,
+    run: ({ clusterId }, { token }) =>
+      timeDatabases(clusterId).catch((error: unknown) => {
+        // The page itself says when no data node is running.
+        if (token || !isAppError(error) || error.code !== 'DATA-NO-NODE') throw error;
+        return { databases: [], unread: [], missed: [] };
+      }),
   }),
-  route({
-    id: 'getDatabaseMonths',
-    method: 'GET',
+  getDatabaseMonths: request({
+    ...read,
     path: '/clusters/{clusterId}/time-partitions/months',
-    tag: 'Clusters',
     summary: 'Get a database’s size by month, and the data that is past its retention',
     description:
       'Each request makes the leader and every data node list their partitions, so do not poll it.',
-    role: 'viewer',
-    query: z.object({ database: TableRef.shape.database.describe('The path, such as `dfs://trades`.') }),
-    response: Months,
-    handle: ({ params, query }) => databaseAges(params.clusterId, query.database),
+    input: z.object({ database: TableRef.shape.database.describe('The path, such as `dfs://trades`.') }),
+    output: Months,
+    run: ({ clusterId, database }) => databaseAges(clusterId, database),
   }),
-];
+};

@@ -3,15 +3,11 @@ import { z } from 'zod';
 import { seesAllScripts } from '@/lib/cluster/records/query-access';
 import { Moment } from '@/lib/core/input/dates';
 import { expecting, saying } from '@/lib/core/input/rule';
-import { forScripts } from '@/lib/core/remedies/for-scripts';
-import { withRemedies } from '@/lib/core/remedies/remedies';
-import { whileTokenUnchanged } from '@/lib/identity/auth/streams';
 import { checkedPeriod, durationOf } from '@/lib/workspace/workload/period';
-import { progressResponse, type Watched, type Wording } from '@/lib/workspace/workload/progress-response';
+import { progressResponse } from '@/lib/workspace/workload/progress-response';
 import type { Period } from '@/lib/workspace/workload/types';
 import { workloadOf } from '@/lib/workspace/workload/workload';
-import { existingCluster } from '../existing-cluster';
-import { type ApiRoute, type Call, route } from '../route';
+import { request } from '../request';
 import { EpochMs, named, Text } from '../schemas';
 
 const EpochOrMoment = z
@@ -132,54 +128,34 @@ function periodOf({ since = '1h', from, to }: PeriodQuery): Period {
   );
 }
 
-/** Checks the request, and returns the work, which stops when the client leaves or the token's permissions change. */
-async function prepared({ params, query, actor, request }: Call<{ clusterId: string }, PeriodQuery>) {
-  const period = periodOf(query);
-  await existingCluster(params);
-  const examples = await seesAllScripts(params.clusterId, actor.role);
-  return {
-    signal: AbortSignal.any([request.signal, whileTokenUnchanged(actor.userId, actor.token.id)]),
-    work: (watched: Partial<Watched>) => workloadOf(params.clusterId, period, { ...watched, examples }),
-  };
-}
+const read = { method: 'GET', tag: 'Streams and jobs', role: 'viewer', input: PeriodQuery } as const;
 
-const event = (name: string, data: unknown): string => `event: ${name}\ndata: ${JSON.stringify(data)}\n\n`;
-
-const asEvents: Wording = {
-  contentType: 'text/event-stream; charset=utf-8',
-  progress: (progress) => event('progress', progress),
-  result: (workload) => event('result', Queries.parse(forScripts(workload))),
-  error: (error) => event('problem', forScripts(withRemedies(error))),
-};
-
-const read = { method: 'GET', tag: 'Streams and jobs', role: 'viewer', query: PeriodQuery } as const;
-
-export const queryRoutes: ApiRoute[] = [
-  route({
+export const workload = {
+  getQueries: request({
     ...read,
-    id: 'getQueries',
     path: '/clusters/{clusterId}/queries',
     summary: 'Summarise the queries of a period, by shape and by user',
     description:
       'Reads the nodes’ job logs, which can take minutes. Closing the connection cancels it. A period lasts at most 7 days. `before` is the period of the same length before it, and is absent unless every node covers it. The summary is incomplete if a node has a `why`.',
-    response: Queries,
-    async handle(call) {
-      const { signal, work } = await prepared(call);
-      return work({ signal });
+    output: Queries,
+    async run({ clusterId, ...asked }, { role }, { signal }) {
+      const examples = await seesAllScripts(clusterId, role);
+      return workloadOf(clusterId, periodOf(asked), { signal, examples });
     },
   }),
-  route({
+  streamQueries: request({
     ...read,
-    id: 'streamQueries',
     path: '/clusters/{clusterId}/queries/stream',
     summary: 'Summarise the queries of a period, with progress as server-sent events',
     description:
       'Each `progress` event has `readBytes` and `totalBytes`. The last event is `result`, with the response of `getQueries`, or `problem`. Closing the stream cancels the work.',
     download: 'text/event-stream',
-    response: z.custom<Response>(),
-    async handle(call) {
-      const { signal, work } = await prepared(call);
-      return progressResponse(asEvents, signal, work);
+    async run({ clusterId, ...asked }, { role, token }, { signal }) {
+      const period = periodOf(asked);
+      const examples = await seesAllScripts(clusterId, role);
+      return progressResponse({ signal, isForScript: token !== undefined }, async (watched) =>
+        Queries.parse(await workloadOf(clusterId, period, { ...watched, examples })),
+      );
     },
   }),
-];
+};

@@ -1,13 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
-import { seesAllScripts } from '@/lib/cluster/records/query-access';
+import { requireAllScripts, seesAllScripts } from '@/lib/cluster/records/query-access';
 import { activityOf, stopActivity } from '@/lib/workspace/jobs/activity';
+import { lastOutputOf } from '@/lib/workspace/jobs/output';
+import { JobOutput, OfSchedule } from '@/lib/workspace/jobs/output-types';
 import { StopActivityInput } from '@/lib/workspace/jobs/types';
-import { forward } from '../forward';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { EpochMs, Text } from '../schemas';
 import { currentStatus } from './clusters';
-import { queryRoutes } from './queries';
 
 const Owned = z.object({ node: z.string(), id: z.string(), user: z.string() });
 const Script = Owned.extend({ text: z.string() });
@@ -32,32 +32,44 @@ const Work = z.object({
 const path = '/clusters/{clusterId}/work';
 const tag = 'Streams and jobs';
 
-export const workRoutes: ApiRoute[] = [
-  ...queryRoutes,
-  route({
-    id: 'getWork',
+export const work = {
+  getWork: request({
     method: 'GET',
     path,
     tag,
     summary: 'Read a cluster’s running queries, jobs and sessions',
     role: 'viewer',
-    response: Work,
-    async handle({ params, actor }) {
-      // Before the first poll no node counts as running, which would look like an idle cluster.
-      await currentStatus(params.clusterId);
-      const examples = await seesAllScripts(params.clusterId, actor.role);
-      return activityOf(params.clusterId, { examples, userId: actor.userId });
+    output: Work,
+    async run({ clusterId }, { role, userId, token }) {
+      // Before the first poll no node counts as running, which a script would take for an idle cluster.
+      if (token) await currentStatus(clusterId);
+      return activityOf(clusterId, { examples: await seesAllScripts(clusterId, role), userId });
     },
+    forApi: (activity) => activity,
   }),
-  forward({
-    id: 'stopWork',
+  stopWork: request({
+    method: 'POST',
     path: `${path}/stop`,
-    summary: 'Cancel a query or job, or close a session',
     tag,
+    summary: 'Cancel a query or job, or close a session',
     role: 'operator',
     exempt: 'checks-itself',
-    actions: ['stopActivityAction'],
+    audit: 'work.stop',
     input: StopActivityInput,
     run: stopActivity,
   }),
-];
+  getJobOutput: request({
+    method: 'GET',
+    path: `${path}/output`,
+    tag,
+    summary: 'Read what a scheduled job printed in its last run',
+    description: 'Requires the administrator role where operators query with their own accounts.',
+    role: 'operator',
+    input: OfSchedule,
+    output: JobOutput,
+    async run({ clusterId, ...job }, { role }) {
+      await requireAllScripts(clusterId, role);
+      return lastOutputOf(clusterId, job);
+    },
+  }),
+};

@@ -1,24 +1,29 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { fetchLines } from './fetch-lines';
+import { fetchEvents } from './fetch-events';
 
 afterEach(() => vi.unstubAllGlobals());
 
 async function read(response: Response): Promise<unknown[]> {
   vi.stubGlobal('fetch', async () => response);
-  const lines: unknown[] = [];
-  for await (const line of fetchLines('/lines', new AbortController().signal)) lines.push(line);
-  return lines;
+  const events: unknown[] = [];
+  for await (const event of fetchEvents('/events', new AbortController().signal)) events.push(event);
+  return events;
 }
 
-test('lines and characters may be split anywhere, and a cut-off line is left out', async () => {
+test('events and characters may be split anywhere, and a cut-off event is left out', async () => {
   const body = new ReadableStream({
     start(controller) {
-      for (const byte of Buffer.from('{"a":"查询"}\n\n{"b":2}\n{"c":'))
+      for (const byte of Buffer.from(
+        'event: a\ndata: "查询"\n\n: heartbeat\n\nevent: b\ndata: 2\n\nevent: c\ndata: 3',
+      ))
         controller.enqueue(Uint8Array.of(byte));
       controller.close();
     },
   });
-  expect(await read(new Response(body))).toEqual([{ a: '查询' }, { b: 2 }]);
+  expect(await read(new Response(body))).toEqual([
+    { event: 'a', data: '查询' },
+    { event: 'b', data: 2 },
+  ]);
 });
 
 test('a refusal keeps the server’s error', async () => {

@@ -1,0 +1,155 @@
+import 'server-only';
+import { Readable } from 'node:stream';
+import { z } from 'zod';
+import { ownAccountsOf } from '@/lib/cluster/records/query-access';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { download } from '@/lib/core/http/download';
+import { versionOf } from '@/lib/core/versions';
+import { historyOf } from '@/lib/workspace/query/history';
+import {
+  logIn,
+  logOut,
+  OwnAccountsInput,
+  OwnLoginInput,
+  setOwnAccounts,
+} from '@/lib/workspace/query/own-account';
+import {
+  cancelScript,
+  clusterDatabases,
+  lastAnswer,
+  openClusterShell,
+  resultCsv,
+  resultPoints,
+  runClusterScript,
+  scriptPage,
+  variablesOf,
+} from '@/lib/workspace/query/shell';
+import { columnWords, functionWords } from '@/lib/workspace/query/words';
+import { request } from '../request';
+import { Version } from '../schemas';
+
+const OfNode = OfCluster.extend({ alias: z.string().min(1).max(200) });
+/** Only the user who opened a shell can use it. */
+const OfShell = OfCluster.extend({ shellId: z.string() });
+const InShell = OfNode.extend({ shellId: z.string().optional() });
+
+const read = { method: 'GET', role: 'operator' } as const;
+const write = { method: 'POST', role: 'operator' } as const;
+const setting = { path: '/clusters/{clusterId}/query-accounts', tag: 'DolphinDB accounts' } as const;
+
+export const query = {
+  getQueryAccounts: request({
+    ...read,
+    ...setting,
+    summary: 'Get whether users of Query need their own DolphinDB accounts',
+    output: z.object({
+      on: z.boolean().describe('Everyone does.'),
+      operators: z.boolean().describe('Operators do, as on every new cluster.'),
+      version: Version,
+    }),
+    async run({ clusterId }) {
+      const saved = await ownAccountsOf(clusterId);
+      return { ...saved, version: versionOf(saved) };
+    },
+  }),
+  setQueryAccounts: request({
+    ...write,
+    ...setting,
+    summary: 'Set whether users of Query need their own DolphinDB accounts',
+    description: 'Only an administrator can loosen this.',
+    audit: 'cluster.own-accounts',
+    input: OwnAccountsInput,
+    replaces: ({ clusterId }) => ownAccountsOf(clusterId),
+    run: setOwnAccounts,
+  }),
+  logInToQuery: request({
+    ...write,
+    exempt: 'deck-only',
+    audit: 'cluster.query-login',
+    input: OwnLoginInput,
+    run: (login, actor, { user }) => logIn(login, user, actor),
+  }),
+  logOutOfQuery: request({
+    ...write,
+    exempt: 'deck-only',
+    audit: 'cluster.query-logout',
+    input: OfCluster,
+    run: ({ clusterId }, actor, { user }) => logOut(clusterId, user, actor),
+  }),
+  /** Opens a session before its first script, so that the script can be cancelled. */
+  openShell: request({
+    ...write,
+    exempt: 'reads',
+    input: InShell,
+    run: (wanted, _, { user }) => openClusterShell(wanted, user),
+  }),
+  runScript: request({
+    ...write,
+    exempt: 'checks-itself',
+    audit: 'cluster.script',
+    input: InShell.extend({
+      script: z.string().min(1).max(100_000),
+      completes: z.enum(['database', 'query']).optional(),
+    }),
+    run: (script, actor, { user }) => runClusterScript(script, user, actor),
+  }),
+  cancelScript: request({
+    ...write,
+    exempt: 'first-aid',
+    audit: 'cluster.script-cancel',
+    input: OfShell,
+    run: ({ shellId }, actor, { user }) => cancelScript(shellId, user, actor),
+  }),
+  /** Waits until the shell's last script has finished. */
+  getScriptOutcome: request({
+    ...read,
+    input: OfShell,
+    run: ({ shellId }, { userId }) => lastAnswer(shellId, userId),
+  }),
+  getResultPage: request({
+    ...read,
+    input: OfShell.extend({
+      variable: z.string().max(100).optional(),
+      offset: z.coerce.number().int().min(0),
+      limit: z.coerce.number().int().min(1).max(500),
+    }),
+    run: (page, { userId }) => scriptPage(page, userId),
+  }),
+  getResultPoints: request({
+    ...read,
+    input: OfShell,
+    run: ({ shellId }, { userId }) => resultPoints(shellId, userId) ?? null,
+  }),
+  exportResult: request({
+    ...read,
+    input: OfShell,
+    download: 'text/csv',
+    run: ({ shellId }, { userId }) =>
+      download('result.csv', 'text/csv', Readable.from(resultCsv(shellId, userId))),
+  }),
+  listShellVariables: request({
+    ...read,
+    input: OfShell,
+    run: ({ shellId }, { userId }) => variablesOf(shellId, userId),
+  }),
+  listPastQueries: request({
+    ...read,
+    input: OfCluster,
+    run: ({ clusterId }, { userId }) => historyOf(clusterId, userId),
+  }),
+  listNodeDatabases: request({
+    ...read,
+    input: OfNode,
+    run: (node, _, { user }) => clusterDatabases(node, user),
+  }),
+  listNodeFunctions: request({
+    ...read,
+    input: OfNode,
+    run: (node, _, { user }) => functionWords(node, user),
+  }),
+  listTableColumns: request({
+    ...read,
+    input: OfNode.extend({ database: z.string().min(1).max(500), name: z.string().min(1).max(200) }),
+    run: ({ database, name, ...node }, _, { user }) => columnWords(node, user, { database, name }),
+  }),
+};
