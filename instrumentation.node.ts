@@ -16,6 +16,7 @@ import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { finishLogins } from '@/lib/core/login-guard';
 import { deckVersion } from '@/lib/core/version';
+import { startAuditIndex } from '@/lib/entry/audit/search-index';
 import { startHealthChecks } from '@/lib/health/boot';
 import { startReports } from '@/lib/health/reports/boot';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
@@ -29,7 +30,6 @@ import { onStatusChange, statusOf, statusSummaries } from '@/lib/monitoring/stat
 import { startStreams } from '@/lib/monitoring/streams/job';
 import { startRestoreWatch } from '@/lib/operations/metadata-backup/reader';
 import { startReplicaJob } from '@/lib/operations/replicas/health/job';
-import { startAuditIndex } from '@/lib/platform/audit/search-index';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
 import { db } from '@/lib/platform/db/client';
 import { startDailyBackup } from '@/lib/platform/db/daily-backup';

@@ -1,8 +1,8 @@
 import { groupBy } from '@/lib/core/group-by';
+import { indexNextRange } from '@/lib/entry/audit/search-index';
 import { blockStart, HOURS, MINUTES, TEN_MINUTES } from '@/lib/monitoring/status/history-blocks';
 import { encodeBlock } from '@/lib/monitoring/status/history-codec';
-import { indexNextRange } from '@/lib/platform/audit/search-index';
-import { db } from '@/lib/platform/db/client';
+import { databaseProvider, db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
 import { noisySamples } from '@/lib/testing/noisy-metrics';
 
@@ -55,17 +55,25 @@ export async function seedMetrics(
     WHERE "clusterId" = '${clusterId}' ORDER BY "at"`);
 }
 
-/** Stores and indexes a million audit entries. The clusters take turns, and every tenth entry has a name of its own. */
+/** Every tenth entry has a name of its own, and every ninth a script of its own. The others are about runs on 19 nodes. */
+const AUDIT_DETAILS = `CASE WHEN n % 10 = 0 THEN '{"credential":"default"}'
+  WHEN n % 9 = 0 THEN '{"node":"datanode' || (n % 19) || '","script":"select count(*) from trades where id > ' || (n % 99991) || '"}'
+  ELSE '{"runId":"r' || n || '","title":{"en":"Restart datanode' || (n % 19) || '","zh":"重启 datanode' || (n % 19) || '"}}' END`;
+
+/** Stores and indexes a million audit entries. The clusters take turns. */
 export async function seedAudit(): Promise<void> {
   const clusters = await db().cluster.count();
   const batch = Math.min(AUDIT_ROWS, 50_000);
+  const details = `CAST(${AUDIT_DETAILS} AS ${databaseProvider() === 'sqlite' ? 'TEXT' : 'JSON'})`;
   for (let done = 0; done < AUDIT_ROWS; done += batch)
-    await db().$executeRawUnsafe(`INSERT INTO "AuditEntry" ("at", "userName", "action", "objectType", "objectId", "objectName", "outcome")
+    await db().$executeRawUnsafe(`INSERT INTO "AuditEntry" ("at", "userName", "action", "objectType", "objectId", "objectName", "outcome", "details")
       WITH RECURSIVE rounds(base) AS (SELECT ${done - (done % clusters)} UNION ALL SELECT base + ${clusters} FROM rounds WHERE base < ${done + batch}),
         clusters AS (SELECT "id", "name", "createdAt", row_number() OVER (ORDER BY "id") - 1 AS turn FROM "Cluster"),
         numbered AS (SELECT base + turn AS n, clusters.* FROM rounds CROSS JOIN clusters)
-      SELECT "createdAt", 'user' || (n % 50), CASE n % 3 WHEN 0 THEN 'run.create' WHEN 1 THEN 'run.resume' ELSE 'cluster.script' END, 'cluster', "id",
-        CASE n % 10 WHEN 0 THEN 'host-' || n || '.example' ELSE "name" END, 'ok'
+      SELECT "createdAt", 'user' || (n % 50),
+        CASE WHEN n % 10 = 0 THEN 'host.create' WHEN n % 9 = 0 THEN 'cluster.script' WHEN n % 3 = 0 THEN 'run.create' ELSE 'run.succeeded' END,
+        CASE n % 10 WHEN 0 THEN 'host' ELSE 'cluster' END, "id",
+        CASE n % 10 WHEN 0 THEN 'host-' || n || '.example' ELSE "name" END, 'ok', ${details}
       FROM numbered WHERE n > ${done} AND n <= ${done + batch} ORDER BY n`);
   while (await indexNextRange());
 }

@@ -22,7 +22,7 @@ const TABS = Math.min(10, CLUSTERS);
 const KILLED = [4, 5, 6, 7].flatMap((node) => Array.from({ length: 10 }, (_, at) => `dn${at + 1}-${node}`));
 
 const chart = (days: number): string =>
-  `/api/clusters/ID/history?alias=dn1-5&metrics=cpuUsage&from=${Date.now() - days * 86_400_000}`;
+  `/api/readMetrics?clusterId=ID&alias=dn1-5&metrics=cpuUsage&from=${Date.now() - days * 86_400_000}`;
 const PAGES = {
   Clusters: '/clusters',
   Overview: '/clusters/ID',

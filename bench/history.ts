@@ -1,8 +1,8 @@
 import { deepStrictEqual } from 'node:assert';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { auditPage } from '@/lib/entry/audit/entries';
 import { history } from '@/lib/monitoring/status/history';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';
-import { auditPage } from '@/lib/platform/audit/queries';
 import { databaseProvider, db } from '@/lib/platform/db/client';
 import { freshDatabase, newCluster } from '@/lib/testing/runs/database';
 import { seedAudit, seedMetrics, seedRows } from './fleet-history';

@@ -29,12 +29,12 @@ export class Tab {
   /** Reports which rows are on screen. */
   async show(aliases: string[]): Promise<void> {
     await until('the stream’s name', () => this.stream !== undefined, this.changes);
-    const { status } = await fetch(`${this.deck.url}/api/live/view`, {
+    const { status } = await fetch(`${this.deck.url}/api/setLiveView`, {
       method: 'POST',
       headers: { cookie: this.deck.cookie, 'content-type': 'application/json' },
       body: JSON.stringify({ stream: this.stream, aliases }),
     });
-    if (status !== 204) throw new Error(`POST /api/live/view gave ${status}.`);
+    if (status !== 200) throw new Error(`POST /api/setLiveView gave ${status}.`);
   }
 
   /** Waits until the status passes the check. Returns the time in epoch ms. */

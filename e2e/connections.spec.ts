@@ -129,7 +129,7 @@ test('a node’s certificate is pinned, and an administrator compares and accept
     .filter({ hasText: 'agent1' });
   const shows = (status: string) =>
     expect(async () => {
-      await page.request.get(`/api/clusters/${arranged.clusterId}/logs?nodes=agent1&via=server`);
+      await page.request.get(`/api/readLogs?clusterId=${arranged.clusterId}&nodes=agent1&via=server`);
       await page.goto(`/clusters/${arranged.clusterId}/health`);
       expect(await row.allTextContents()).toEqual([expect.stringContaining(status)]);
     }).toPass();

@@ -140,7 +140,7 @@ test('logs of running and stopped nodes can be filtered, searched, opened at a t
   await test.step('follow mode shows new lines, even after log rotation, and pauses when the user scrolls away', async () => {
     await open(page, clusterId, 'nodes=datanode2&follow=1');
     await expect(page.getByText('Following')).toBeVisible();
-    await expect.poll(streams).toEqual([`/api/clusters/${clusterId}/logs/follow`]);
+    await expect.poll(streams).toEqual(['/api/followLogs']);
     await append(second, 'datanode2.log', `${await stampNow(second)} <INFO> :written while followed`);
     await expect(log(page)).toContainText('written while followed');
     await onHost(second, `cd ${logDir} && mv datanode2.log 20240101000000datanode2.log`);
@@ -215,13 +215,13 @@ test('logs of running and stopped nodes can be filtered, searched, opened at a t
     await open(page, clusterId, 'nodes=controller1&text=123456');
     await expect(log(page)).toContainText('No lines.');
     await expect(page.getByText('Matching lines: 0')).toBeVisible();
-    const answer = await page.request.get(`/api/clusters/${clusterId}/logs/download?node=controller1`);
+    const answer = await page.request.get(`/api/downloadLog?clusterId=${clusterId}&node=controller1`);
     expect(await answer.text()).not.toContain('123456');
   });
 
   await test.step('a viewer can read logs, but a guest cannot', async () => {
     const context = await browser.newContext({ baseURL: deck.url });
-    const guest = await context.request.get(`/api/clusters/${clusterId}/logs?nodes=datanode2`);
+    const guest = await context.request.get(`/api/readLogs?clusterId=${clusterId}&nodes=datanode2`);
     expect(guest.status()).toBe(401);
     const own = await context.newPage();
     watch(own);

@@ -8,7 +8,7 @@ const within = (area, ...folders) => folders.map((folder) => `${area}/${folder}`
 const ORDER = {
   lib: [
     'testing',
-    within('entry', 'cli', 'api', 'pages', 'search', 'manual'),
+    within('entry', 'cli', 'api', 'pages', 'search', 'audit', 'manual'),
     within('continuity', 'standby', 'restore', 'data-migrations'),
     within('health', 'reports', 'support'),
     'health',

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Difference } from '@/lib/core/differences';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { detailWords, valueWords } from '@/lib/platform/audit/details';
+import { pathWords, valueWords } from '@/lib/platform/audit/details';
 
 const beforeAndAfter: [Text, Text] = [
   { en: 'Before', zh: '变更前' },
@@ -42,7 +42,7 @@ export function Differences({
       <tbody className="whitespace-pre-line">
         {changes.map(({ field, before, after }) => (
           <tr key={field.join('\n')} className="border-line border-t">
-            <td className={cell}>{field.map((key) => t(detailWords(key))).join(' › ')}</td>
+            <td className={cell}>{pathWords(field, locale)}</td>
             <td className={cell}>{shown(before)}</td>
             <td className={cell}>{shown(after)}</td>
           </tr>

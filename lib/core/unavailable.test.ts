@@ -7,7 +7,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 async function answer(response: Response): Promise<void> {
   vi.stubGlobal('fetch', async () => response);
-  await fetchJson('/api/live/now').catch(noteAvailability);
+  await fetchJson('/api/liveNow').catch(noteAvailability);
 }
 
 test('the browser learns that the database is down, and does not blame it for a proxy’s error', async () => {

@@ -1,14 +1,15 @@
 import type { Metadata } from 'next';
 import { AuditTable } from '@/components/platform/audit/audit-table';
 import { AuditFilterForm } from '@/components/platform/audit/filter-form';
-import { shownEntry } from '@/components/platform/audit/shown-entry';
 import { addressOf } from '@/components/platform/audit/words';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { getLocale, getT } from '@/lib/core/i18n/locale';
+import { auditPage } from '@/lib/entry/audit/entries';
+import { shownEntry } from '@/lib/entry/audit/shown-entry';
 import { pageUser } from '@/lib/identity/auth/session';
-import { AuditFilter, auditActions, auditPage } from '@/lib/platform/audit/queries';
+import { AuditFilter, auditActions } from '@/lib/platform/audit/queries';
 
 export const metadata: Metadata = { title: 'Audit · 审计' };
 

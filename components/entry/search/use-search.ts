@@ -2,8 +2,8 @@
 
 import { useParams } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { offline, type ShownError } from '@/components/ui/error-notice';
-import { type FetchError, fetchJson } from '@/lib/core/http/fetch-json';
+import { read, shownError } from '@/components/form/requests';
+import type { ShownError } from '@/components/ui/error-notice';
 import type { SearchResult } from '@/lib/entry/search/types';
 
 const TYPING_MS = 100;
@@ -23,14 +23,9 @@ export function useSearch(query: string): Answer {
   useEffect(() => {
     let isOutdated = false;
     const ask = async () => {
-      const next = await fetchJson<SearchResult>(
-        `/api/search?${new URLSearchParams({ q: query, current })}`,
-        {
-          signal: AbortSignal.timeout(DEADLINE_MS),
-        },
-      ).then(
+      const next = await read('search', { q: query, current }, AbortSignal.timeout(DEADLINE_MS)).then(
         (result): Answer => ({ query, result }),
-        (error: FetchError): Answer => ({ query, error: error.shown ?? offline }),
+        (error): Answer => ({ query, error: shownError(error) }),
       );
       if (isOutdated) return;
       setAnswer(next);

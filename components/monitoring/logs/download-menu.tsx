@@ -1,35 +1,22 @@
 'use client';
 
 import { Download } from 'lucide-react';
+import { addressOf } from '@/components/form/requests';
 import { buttonClass } from '@/components/ui/button';
 import { useT } from '@/lib/core/i18n/client';
-import { type LogQuery, writeQuery } from './log-query';
-
-const addressOf = (clusterId: string, { kind, via }: LogQuery, node: string) => {
-  const params = writeQuery({
-    nodes: [],
-    kind,
-    via,
-    levels: [],
-    text: '',
-    matchCase: false,
-    at: '',
-    follow: false,
-  });
-  params.delete('nodes');
-  params.set('node', node);
-  return `/api/clusters/${clusterId}/logs/download?${params}`;
-};
+import type { LogQuery } from './log-query';
 
 /** Downloads the log file: a link for one node, or a list of links for several. */
 export function DownloadMenu({ clusterId, query }: { clusterId: string; query: LogQuery }) {
   const t = useT();
   const [first, ...others] = query.nodes;
   const word = t({ en: 'Download', zh: '下载' });
+  const { kind, via } = query;
+  const fileOf = (node: string): string => addressOf('downloadLog', { clusterId, node, kind, via });
   if (!first) return null;
   if (others.length === 0) {
     return (
-      <a className={buttonClass()} href={addressOf(clusterId, query, first)} download>
+      <a className={buttonClass()} href={fileOf(first)} download>
         <Download aria-hidden className="size-4" />
         {word}
       </a>
@@ -46,7 +33,7 @@ export function DownloadMenu({ clusterId, query }: { clusterId: string; query: L
           <li key={alias}>
             <a
               className="block px-3 py-1 font-mono text-[13px] hover:bg-raised"
-              href={addressOf(clusterId, query, alias)}
+              href={fileOf(alias)}
               download
             >
               {alias}

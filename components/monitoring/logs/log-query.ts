@@ -1,3 +1,4 @@
+import type { InputOf } from '@/lib/entry/api/requests';
 import { writeCursors } from '@/lib/monitoring/logs/cursors';
 import { readMoment } from '@/lib/monitoring/logs/format';
 import { selectedNodes } from '@/lib/monitoring/logs/selection';
@@ -49,7 +50,7 @@ export function readQuery(params: Pick<URLSearchParams, 'get'>, nodes: LogNode[]
   };
 }
 
-/** Returns the URL parameters for the page and, except `follow`, for the server. */
+/** Returns the URL parameters of the page. */
 export function writeQuery(query: LogQuery): URLSearchParams {
   const { nodes, kind, via, levels, text, matchCase, at, follow } = query;
   const all = {
@@ -66,16 +67,24 @@ export function writeQuery(query: LogQuery): URLSearchParams {
   return new URLSearchParams(Object.entries(all).filter(([key, value]) => key === 'nodes' || value !== ''));
 }
 
-/** Returns the parameters of a request for a part of the logs. */
-export function pageParams(
-  query: LogQuery,
+export type PageInput = Omit<InputOf<'readLogs'>, 'clusterId'>;
+
+/** Returns the input of a request for a part of the logs. */
+export function pageInput(
+  { kind, via, levels, text, matchCase, at }: LogQuery,
   nodes: string[],
-  to: 'newest' | 'older' | 'newer' | 'at',
+  to: PageInput['to'],
   cursors: Record<string, LogCursor> = {},
-): URLSearchParams {
-  const params = writeQuery({ ...query, nodes, follow: false });
-  if (to !== 'at') params.delete('at');
-  params.set('to', to);
-  if (Object.keys(cursors).length > 0) params.set('cursors', writeCursors(cursors));
-  return params;
+): PageInput {
+  return {
+    nodes: nodes.join(),
+    kind,
+    via,
+    levels: levels.join(),
+    text,
+    case: matchCase ? '1' : '0',
+    to,
+    at: to === 'at' ? at : undefined,
+    cursors: writeCursors(cursors) || undefined,
+  };
 }

@@ -1,10 +1,11 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
+import { addressOf } from '@/components/form/requests';
 import { useOwnStream } from '@/components/monitoring/status/use-live';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import type { FollowEvents, LogCursor } from '@/lib/monitoring/logs/types';
-import { type LogQuery, pageParams } from './log-query';
+import { type LogQuery, pageInput } from './log-query';
 import { type NodeLog, withGap, withLines } from './log-state';
 import type { Logs } from './use-logs';
 
@@ -47,11 +48,13 @@ export function useFollow(
     if (!on) return setLink('off');
     const { logs: now, query: asked } = latest.current;
     const ends = now.flatMap((log): [string, LogCursor][] => (log.end ? [[log.alias, log.end]] : []));
-    const params = pageParams(asked, asked.nodes, 'newest', Object.fromEntries(ends));
+    const input = pageInput(asked, asked.nodes, 'newest', Object.fromEntries(ends));
     setLink('connecting');
     const stream = keepStream({
-      address: () => `/api/clusters/${clusterId}/logs/follow?${params}`,
-      on: handlers(change, (locations) => locations && params.set('cursors', locations)),
+      address: () => addressOf('followLogs', { clusterId, ...input }),
+      on: handlers(change, (cursors) => {
+        if (cursors) input.cursors = cursors;
+      }),
       onLink: setLink,
     });
     return stream.close;

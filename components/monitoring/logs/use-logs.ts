@@ -1,11 +1,11 @@
 'use client';
 
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { read, shownError } from '@/components/form/requests';
 import type { ShownError } from '@/components/ui/error-notice';
-import { type FetchError, fetchJson } from '@/lib/core/http/fetch-json';
 import { mergeLoaded } from '@/lib/monitoring/logs/merge';
 import type { LogCursor, LogPage, LogPart } from '@/lib/monitoring/logs/types';
-import { type LogQuery, pageParams, writeQuery } from './log-query';
+import { type LogQuery, type PageInput, pageInput, writeQuery } from './log-query';
 import { firstLog, type NodeLog, withNewer, withOlder } from './log-state';
 
 export type Loading = 'first' | 'older' | 'newer' | undefined;
@@ -50,20 +50,18 @@ export function useLogs(clusterId: string, query: LogQuery): Logs {
   const wanted = writeQuery(query).toString();
 
   const ask = useCallback(
-    async (what: Exclude<Loading, undefined>, params: URLSearchParams, take: (page: LogPage) => void) => {
+    async (what: Exclude<Loading, undefined>, input: PageInput, take: (page: LogPage) => void) => {
       request.current?.abort();
       const own = new AbortController();
       request.current = own;
       setLoading(what);
       try {
-        const page = await fetchJson<LogPage>(`/api/clusters/${clusterId}/logs?${params}`, {
-          signal: own.signal,
-        });
+        const page = await read('readLogs', { clusterId, ...input }, own.signal);
         if (own.signal.aborted) return;
         setFailed(undefined);
         take(page);
       } catch (error) {
-        if (!own.signal.aborted) setFailed((error as FetchError).shown ?? noAnswer);
+        if (!own.signal.aborted) setFailed(shownError(error, noAnswer));
       }
       if (!own.signal.aborted) setLoading(undefined);
     },
@@ -76,7 +74,7 @@ export function useLogs(clusterId: string, query: LogQuery): Logs {
     setLogs([]);
     setFailed(undefined);
     if (now.nodes.length === 0) return;
-    void ask('first', pageParams(now, now.nodes, now.at && !now.follow ? 'at' : 'newest'), (page) => {
+    void ask('first', pageInput(now, now.nodes, now.at && !now.follow ? 'at' : 'newest'), (page) => {
       setAt(page.at ?? {});
       setLogs(page.parts.map(firstLog));
     });
@@ -93,7 +91,7 @@ export function useLogs(clusterId: string, query: LogQuery): Logs {
       const chosen = now.filter((log) => aliases.includes(log.alias));
       const cursors = cursorsOf(chosen, to === 'older' ? 'start' : 'end');
       const add = to === 'older' ? withOlder : withNewer;
-      void ask(to, pageParams(q, aliases, to, cursors), (page) => {
+      void ask(to, pageInput(q, aliases, to, cursors), (page) => {
         const parts = new Map(page.parts.map((part): [string, LogPart] => [part.alias, part]));
         setLogs((before) =>
           before.map((log) => {

@@ -3,11 +3,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { shownError } from '@/components/form/requests';
+import { read, shownError } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { byteRate, bytes, type Shown } from '@/lib/core/format/figures';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { Charts as ChartData } from '@/lib/monitoring/overview/chart-events';
@@ -61,14 +60,9 @@ interface History extends ChartData {
 async function history({ clusterId, alias, nodes, kinds, hours, until }: Props): Promise<History> {
   const to = until ?? Date.now();
   const from = Math.round(to - hours * hourMs);
-  const query = new URLSearchParams({
-    ...(alias && { alias }),
-    ...(nodes?.length && { nodes: nodes.join() }),
-    metrics: [...kinds.flatMap(({ lines }) => lines.map(({ metric }) => metric)), 'diskCapacity'].join(','),
-    from: String(from),
-    to: String(to),
-  });
-  return { ...(await fetchJson<ChartData>(`/api/clusters/${clusterId}/history?${query}`)), span: [from, to] };
+  const metrics = [...kinds.flatMap(({ lines }) => lines.map(({ metric }) => metric)), 'diskCapacity'].join();
+  const input = { clusterId, alias, nodes: nodes?.join() || undefined, metrics, from, to };
+  return { ...(await read('readMetrics', input)), span: [from, to] };
 }
 
 /** An outage can precede the first point, because nothing is recorded during it. */

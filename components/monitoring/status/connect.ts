@@ -1,3 +1,4 @@
+import { addressOf } from '@/components/form/requests';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/monitoring/status/wire';
 import type { LiveStore } from './store';
@@ -49,7 +50,7 @@ export function connect(store: LiveStore, clusterId: string | undefined): () => 
   // The previous cluster's timestamp does not apply to this one.
   delete store.clock.at;
   const stream = keepStream({
-    address: () => `/api/live${clusterId ? `?cluster=${encodeURIComponent(clusterId)}` : ''}`,
+    address: () => addressOf('live', { cluster: clusterId }),
     on: handlersOf(store, () => stream.again()),
     silenceMs,
     onLink: (link) => link !== store.state.link && store.set({ link }),

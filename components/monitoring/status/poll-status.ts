@@ -1,4 +1,5 @@
-import { type FetchError, fetchJson } from '@/lib/core/http/fetch-json';
+import { read } from '@/components/form/requests';
+import type { FetchError } from '@/lib/core/http/fetch-json';
 import { leaveForSignIn } from '@/lib/core/http/sse-reader';
 import { noteAvailability } from '@/lib/core/unavailable';
 import type { LiveNow } from '@/lib/monitoring/status/wire';
@@ -23,9 +24,8 @@ function take(
 export function pollStatus(store: LiveStore, clusterId: string | undefined, often: boolean): () => void {
   const left = new AbortController();
   const ask = async () => {
-    const address = `/api/live/now${clusterId ? `?cluster=${encodeURIComponent(clusterId)}` : ''}`;
     try {
-      const now = await fetchJson<LiveNow>(address, { signal: left.signal });
+      const now = await read('liveNow', { cluster: clusterId }, left.signal);
       if (left.signal.aborted) return;
       noteAvailability();
       take(store, now);

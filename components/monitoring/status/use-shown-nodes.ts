@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect } from 'react';
-import { fetchJson } from '@/lib/core/http/fetch-json';
+import { post } from '@/components/form/requests';
 import { useLiveStore } from './live-provider';
 import { useLive } from './use-live';
 
@@ -21,7 +21,7 @@ export function useShownNodes(part: string, aliases: string[], all: number): voi
     const timer = setTimeout(() => {
       const named = [...new Set([...store.onScreen.values()].flat())].slice(0, maxNamed);
       // If the stream has just closed, the rows are reported again on the next one.
-      fetchJson('/api/live/view', { body: { stream, aliases: named } }).catch(() => undefined);
+      post('setLiveView', { stream, aliases: named }).catch(() => undefined);
     }, debounceMs);
     return () => {
       clearTimeout(timer);

@@ -8,24 +8,32 @@ import { OpeningRow } from '@/components/ui/opening-row';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import { outcomeWords } from '@/lib/platform/audit/outcomes';
-import type { ShownEntry } from './shown-entry';
+import type { ShownEntry } from '@/lib/entry/audit/shown-entry';
 import { outcomeTones } from './words';
 
-const heads = [
+const NOTE = { en: 'Note', zh: '备注' };
+const HEADS = [
   { en: 'Time', zh: '时间' },
   { en: 'User', zh: '用户' },
   { en: 'Action', zh: '操作' },
   { en: 'Outcome', zh: '结果' },
 ];
 
-function Details({ entry: { at, pairs, runId } }: { entry: ShownEntry }): ReactNode {
+function Details({ entry }: { entry: ShownEntry }): ReactNode {
   const t = useT();
   const when = useWhen();
+  const { at, user, address, note, pairs, action, runId } = entry;
+  const facts = [
+    [t({ en: 'Time', zh: '时间' }), when.time(at)],
+    [t({ en: 'By', zh: '操作人' }), address ? `${user} · ${address}` : user],
+    ...(note ? [[t(NOTE), note]] : []),
+    ...pairs,
+    [t({ en: 'Code', zh: '代码' }), action],
+  ];
   return (
     <>
       <dl className="grid gap-x-4 gap-y-0.5 text-[13px] md:grid-cols-[max-content_1fr]">
-        {[[t({ en: 'Time', zh: '时间' }), when.time(at)], ...pairs].map(([name, value]) => (
+        {facts.map(([name, value]) => (
           <div key={`${name} ${value}`} className="contents">
             <dt className="text-muted">{name}</dt>
             <dd className="wrap-anywhere whitespace-pre-wrap">{value}</dd>
@@ -44,11 +52,13 @@ function Details({ entry: { at, pairs, runId } }: { entry: ShownEntry }): ReactN
 export function AuditTable({ entries }: { entries: ShownEntry[] }): ReactNode {
   const t = useT();
   const when = useWhen();
+  const hasNotes = entries.some(({ note }) => note);
+  const heads = hasNotes ? [...HEADS, NOTE] : HEADS;
   return (
     <Table stack label={t({ en: 'Audit log', zh: '审计日志' })} heads={heads.map(t)}>
       {entries.map((entry) => {
-        const { id, at, user, sentence, context, outcome } = entry;
-        const word = outcomeWords[outcome] ? t(outcomeWords[outcome]) : outcome;
+        const { id, at, user, sentence, context, outcome, outcomeWord, note } = entry;
+        const tone = outcomeTones[outcome];
         return (
           <OpeningRow
             key={id}
@@ -73,15 +83,20 @@ export function AuditTable({ entries }: { entries: ShownEntry[] }): ReactNode {
             }
             details={<Details entry={entry} />}
           >
-            {outcome === 'ok' ? (
-              <Td phone="hidden" className="text-muted">
-                {word}
+            {tone ? (
+              <Td>
+                <Badge tone={tone}>{outcomeWord}</Badge>
               </Td>
             ) : (
-              <Td>
-                <Badge tone={outcomeTones[outcome] ?? 'plain'}>{word}</Badge>
+              <Td phone="hidden" className="text-muted">
+                {outcomeWord}
               </Td>
             )}
+            {hasNotes ? (
+              <Td phone={note ? 'wide' : 'hidden'}>
+                <div className="truncate md:max-w-40 xl:max-w-56">{note}</div>
+              </Td>
+            ) : null}
           </OpeningRow>
         );
       })}

@@ -26,7 +26,7 @@ export async function AuditFilterForm({ filter, housekeeping, actions }: Props) 
         className="min-w-44 flex-1"
         type="search"
         label={t({ en: 'Search', zh: '搜索' })}
-        placeholder={t({ en: 'User, object or action', zh: '人员、对象或操作' })}
+        placeholder={t({ en: 'Any text of an entry', zh: '记录中的任意文字' })}
         name="text"
         defaultValue={filter.text}
       />
@@ -44,7 +44,7 @@ export async function AuditFilterForm({ filter, housekeeping, actions }: Props) 
         ))}
       </SelectField>
       <SelectField
-        className="w-28"
+        className="w-40"
         label={t({ en: 'Outcome', zh: '结果' })}
         name="outcome"
         defaultValue={filter.outcome ?? ''}

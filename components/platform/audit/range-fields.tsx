@@ -3,11 +3,11 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
 import { DateField } from '@/components/form/date-field';
+import { addressOf } from '@/components/form/requests';
 import { buttonClass } from '@/components/ui/button';
 import { SelectField } from '@/components/ui/field';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import type { AuditFilter } from '@/lib/platform/audit/queries';
-import { addressOf } from './words';
 
 const own = 'own';
 
@@ -65,12 +65,12 @@ export function ExportLink({ filter }: { filter: AuditFilter }) {
   return (
     <a
       className={buttonClass()}
-      href={addressOf('/api/audit/export', { zone, ...filter, before: undefined })}
+      href={addressOf('exportAudit', { zone, ...filter, before: undefined })}
       // Export the current selection, even if the filter has not been applied.
       onClick={({ currentTarget }) => {
         const form = currentTarget.closest('form');
         const chosen = form ? [...new FormData(form)].filter(([, value]) => value !== '') : [];
-        currentTarget.href = addressOf('/api/audit/export', { zone, ...Object.fromEntries(chosen) });
+        currentTarget.href = addressOf('exportAudit', { zone, ...Object.fromEntries(chosen) });
       }}
       download
     >

@@ -1,9 +1,8 @@
 import type { Tone } from '@/components/ui/badge';
 import type { AuditFilter } from '@/lib/platform/audit/queries';
 
+/** The outcomes that stand out. */
 export const outcomeTones: Record<string, Tone> = {
-  ok: 'running',
-  begun: 'starting',
   refused: 'attention',
   failed: 'failed',
 };

@@ -32,7 +32,7 @@ export function leaveForSignIn(): void {
 
 /** EventSource does not expose the response status. */
 async function isSignedOut(): Promise<boolean> {
-  const error = await fetchJson('/api/live/now').then(
+  const error = await fetchJson('/api/liveNow').then(
     () => undefined,
     (thrown: FetchError) => thrown,
   );

@@ -3,6 +3,7 @@ import { accounts } from './requests/accounts';
 import { alertRules } from './requests/alert-rules';
 import { alerts } from './requests/alerts';
 import { approvals } from './requests/approvals';
+import { audit } from './requests/audit';
 import { backupPolicies } from './requests/backup-policies';
 import { backups } from './requests/backups';
 import { changeControl } from './requests/change-control';
@@ -15,9 +16,12 @@ import { credentials } from './requests/credentials';
 import { data } from './requests/data';
 import { drafts } from './requests/drafts';
 import { health } from './requests/health';
+import { help } from './requests/help';
 import { hostChecks } from './requests/host-checks';
 import { hostMaintenanceRequests } from './requests/host-maintenance';
 import { hosts } from './requests/hosts';
+import { live } from './requests/live';
+import { logs } from './requests/logs';
 import { maintenance } from './requests/maintenance';
 import { offsiteCopies } from './requests/offsite-copies';
 import { offsiteTargets } from './requests/offsite-targets';
@@ -48,6 +52,10 @@ import { oldRoutes } from './routes';
 
 /** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
 const requests = {
+  ...audit,
+  ...help,
+  ...live,
+  ...logs,
   ...timePartitions,
   ...data,
   ...workload,

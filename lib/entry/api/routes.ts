@@ -2,10 +2,8 @@ import { Readable } from 'node:stream';
 import { webStream } from '@/lib/core/http/web-stream';
 import type { AnyRequest, Context } from './request';
 import type { ApiRoute } from './route';
-import { auditRoutes } from './routes/audit';
-import { logRoutes } from './routes/logs';
 
-const unmoved: readonly ApiRoute[] = [...logRoutes, ...auditRoutes];
+const unmoved: readonly ApiRoute[] = [];
 
 /** The routes that have no definition in `requests` yet. */
 export const oldRoutes = unmoved.map(

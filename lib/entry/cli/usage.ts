@@ -13,6 +13,7 @@ export const FLAGS = {
   user: { type: 'string' },
   admin: { type: 'string' },
   reason: { type: 'string' },
+  search: { type: 'string' },
   days: { type: 'string' },
   force: { type: 'boolean' },
   'key-file': { type: 'string' },

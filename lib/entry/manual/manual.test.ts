@@ -40,7 +40,7 @@ test('links point to manual pages and images in Deck, and links to files it does
     '[a](../change/upgrade.md#x) ![b](../../screenshots/01.en.png) [c](../../../README.md) [d](javascript:x)',
   );
   expect(html).toContain('<a href="/manual/upgrade#x"');
-  expect(html).toContain('src="/api/manual/screenshots/01.en.png"');
+  expect(html).toContain('src="/api/readScreenshot?name=01.en.png"');
   expect(html).toMatch(/> c d<\/p>/);
 });
 

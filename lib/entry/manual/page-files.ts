@@ -13,7 +13,7 @@ export function fileOf(page: string | undefined, locale: Locale): string | undef
 
 /** Returns the URL of a file below `docs`, or undefined if Deck does not serve it, as with developer docs. */
 export function addressOfFile(file: string): string | undefined {
-  if (/^screenshots\/[\w.-]+$/.test(file)) return `/api/manual/${file}`;
+  if (/^screenshots\/[\w.-]+$/.test(file)) return `/api/readScreenshot?name=${path.posix.basename(file)}`;
   const [, name = ''] = /^(?:zh\/)?(.+)\.md$/.exec(file) ?? [];
   if (name === 'README') return '/manual';
   return pages.includes(name) ? `/manual/${path.posix.basename(name)}` : undefined;

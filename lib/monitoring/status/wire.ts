@@ -6,7 +6,7 @@ export { metricNames };
 
 /** The events of `GET /api/live`: each event's name and the type of its JSON data. */
 export interface LiveEvents {
-  /** First event: the name of this stream, for `POST /api/live/view`. */
+  /** First event: the name of this stream, for `POST /api/setLiveView`. */
   hello: { stream: string };
   /** Every cluster at first, later those that changed; `gone` has the ids of clusters that are no longer there. */
   glances: { changed: StatusSummary[]; gone?: string[] };
@@ -28,7 +28,7 @@ export interface LiveEvents {
   beat: { now: number; at?: number; intervalMs?: number; diskFull?: boolean };
 }
 
-/** The response of `GET /api/live/now`. */
+/** The response of `GET /api/liveNow`. */
 export interface LiveNow {
   /** The server's clock. */
   now: number;

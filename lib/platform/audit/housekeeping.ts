@@ -14,10 +14,10 @@ const ROUTINE: AuditAction[] = [
   'run.succeeded',
 ];
 
-/** A Prisma filter for the routine work that Deck did by itself, and that succeeded. */
+/** A Prisma filter for the routine work that Deck did by itself, and that has not failed. */
 export const HOUSEKEEPING = {
   userId: null,
   userName: { in: [scheduleActor.userName, 'system'] },
   action: { in: ROUTINE },
-  outcome: 'ok',
+  OR: [{ outcome: 'ok' }, { action: 'run.create', outcome: 'begun' }],
 };

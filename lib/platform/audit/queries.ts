@@ -1,16 +1,15 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Access, can, fullAccess, visibleClusters } from '@/lib/core/access';
+import { type Access, can, visibleClusters } from '@/lib/core/access';
 import { dayBegins, isZone } from '@/lib/core/format/zones';
 import { Day } from '@/lib/core/input/dates';
 import { zoneRule } from '@/lib/core/input/patterns';
 import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
-import type { AuditEntry } from '@/lib/platform/db/generated/client';
+import type { AuditEntry, Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { HOUSEKEEPING } from './housekeeping';
-import { rangesToSearch } from './search-index';
-import { actionsWorded } from './sentences';
+import { outcomeIs } from './outcomes';
+import { isDifference } from './sentences';
 
 const dayMs = 86_400_000;
 const ranges = { day: dayMs, week: 7 * dayMs, month: 30 * dayMs };
@@ -29,26 +28,6 @@ export const AuditFilter = z.object({
 });
 export type AuditFilter = z.infer<typeof AuditFilter>;
 
-export interface AuditRow {
-  id: number;
-  at: string;
-  userName: string;
-  address?: string;
-  action: string;
-  objectName?: string;
-  /** The cluster that it was about. */
-  cluster?: string;
-  outcome: string;
-  details?: Record<string, unknown>;
-}
-
-interface View {
-  size?: number;
-  hidesHousekeeping?: boolean;
-  /** The user who reads. */
-  userId?: string | undefined;
-}
-
 function timeOf({ range, from, to, zone }: AuditFilter) {
   if (range) return { at: { gte: new Date(Date.now() - ranges[range]) } };
   const dayAfter = to && new Date(Date.parse(to) + dayMs).toISOString().slice(0, 10);
@@ -59,6 +38,13 @@ function timeOf({ range, from, to, zone }: AuditFilter) {
     },
   };
 }
+
+/** Returns the Prisma filter for an action, an outcome and a period. */
+export const whereOf = (filter: AuditFilter): Prisma.AuditEntryWhereInput => ({
+  ...timeOf(filter),
+  ...(filter.action && { action: { startsWith: filter.action } }),
+  ...(filter.outcome && outcomeIs(filter.outcome)),
+});
 
 /** Returns a Prisma filter for the entries that a user sees: all, or those about their clusters. */
 export function visibleEntries(access: Access): { objectType?: string; objectId?: { in: string[] } } {
@@ -80,62 +66,12 @@ function hiddenDetails(entry: AuditEntry, access: Access, userId: string | undef
 export function visiblePart(entry: AuditEntry, access: Access, userId: string | undefined): AuditEntry {
   if (!entry.details) return entry;
   const hidden = hiddenDetails(entry, access, userId);
-  const shown = Object.entries(entry.details).filter(([key]) => !hidden.includes(key));
+  const isShown = (change: unknown): boolean =>
+    !isDifference(change) || !hidden.includes(change.field[0] ?? '');
+  const shown = Object.entries(entry.details)
+    .filter(([key]) => !hidden.includes(key))
+    .map(([key, value]) => [key, key === 'changes' && Array.isArray(value) ? value.filter(isShown) : value]);
   return { ...entry, details: Object.fromEntries(shown) };
-}
-
-function where(filter: AuditFilter, worded: string[]) {
-  const { text } = filter;
-  const has = { contains: text };
-  return {
-    ...timeOf(filter),
-    ...(filter.action ? { action: { startsWith: filter.action } } : {}),
-    ...(filter.outcome ? { outcome: filter.outcome } : {}),
-    ...(text && {
-      OR: [{ userName: has }, { objectName: has }, { action: has }, { action: { in: worded } }],
-    }),
-  };
-}
-
-/** Returns one page of the audit log, newest first. Pass `next` as `before` to get the next page. */
-export async function auditPage(
-  filter: AuditFilter,
-  access: Access = fullAccess,
-  { size: pageSize = 100, hidesHousekeeping, userId }: View = {},
-): Promise<{ rows: AuditRow[]; next?: number }> {
-  const { text, before } = filter;
-  const worded = text ? actionsWorded(text) : [];
-  const wanted = {
-    ...where(filter, worded),
-    ...visibleEntries(access),
-    ...(hidesHousekeeping && { NOT: HOUSEKEEPING }),
-  };
-  const found: AuditEntry[] = [];
-  for (const range of await rangesToSearch(text, before, worded)) {
-    // SQLite uses only one upper bound to limit what it reads.
-    const id = before ? { ...range, lte: Math.min(range.lte ?? before, before - 1) } : range;
-    const take = pageSize + 1 - found.length;
-    found.push(
-      ...(await db().auditEntry.findMany({ where: { ...wanted, id }, orderBy: { id: 'desc' }, take })),
-    );
-    if (found.length > pageSize) break;
-  }
-  const rows = found
-    .slice(0, pageSize)
-    .map((entry) => visiblePart(entry, access, userId))
-    .map((r) => ({
-      id: r.id,
-      at: r.at.toISOString(),
-      userName: r.userName,
-      ...(r.address ? { address: r.address } : {}),
-      action: r.action,
-      ...(r.objectName ? { objectName: r.objectName } : {}),
-      ...(r.objectType === 'cluster' && r.objectName ? { cluster: r.objectName } : {}),
-      outcome: r.outcome,
-      ...(r.details ? { details: r.details as Record<string, unknown> } : {}),
-    }));
-  const last = rows.at(-1);
-  return { rows, ...(found.length > pageSize && last ? { next: last.id } : {}) };
 }
 
 /** Returns the actions that occur, for the filter's list. */

@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { auditSentence } from '@/lib/platform/audit/sentences';
+import { auditNote, auditSentence } from '@/lib/platform/audit/sentences';
 import type { AuditEntry } from '@/lib/platform/db/generated/client';
 
 const LOG_AUDIT = 13;
@@ -33,7 +33,9 @@ function bodyOf({ at, details, ...entry }: AuditEntry): string {
     objectName: entry.objectName ?? undefined,
     details: (details ?? {}) as Record<string, unknown>,
   };
-  const fields = { ...entry, at: at.toISOString(), summary: auditSentence(happened, 'en') };
+  const summary = auditSentence(happened, 'en');
+  const note = auditNote(happened, 'en');
+  const fields = { ...entry, at: at.toISOString(), summary, ...(note && { note }) };
   const whole = asciiJson({ ...fields, details });
   if (whole.length <= MAX_JSON_BYTES) return whole;
   const cut = { ...(shortened(fields, 150) as object), truncated: true };

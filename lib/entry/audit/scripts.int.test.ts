@@ -3,8 +3,8 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Access } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { auditPage } from './entries';
 import { auditCsv } from './export';
-import { auditPage } from './queries';
 
 const entry = { objectType: 'cluster', objectId: 'c1', outcome: 'ok', userName: 'anna' };
 const script = { ...entry, action: 'cluster.script' };

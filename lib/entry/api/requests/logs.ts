@@ -1,17 +1,27 @@
 import 'server-only';
 import { z } from 'zod';
-import { whileTokenUnchanged } from '@/lib/identity/auth/streams';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { logDownload } from '@/lib/monitoring/logs/download';
 import { followResponse } from '@/lib/monitoring/logs/follow-stream';
 import { logPage } from '@/lib/monitoring/logs/page';
-import { FollowQuery, PageQuery } from '@/lib/monitoring/logs/request';
+import { DownloadQuery, FollowQuery, PageQuery } from '@/lib/monitoring/logs/request';
 import { logLevels } from '@/lib/monitoring/logs/types';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { existingCluster } from '../existing-cluster';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Problem, Text, Time } from '../schemas';
 
 /** The token is checked on each connection, so one that has expired reads for no longer than this. */
 const STREAM_SECONDS = 30;
+
+/** Returns a signal that also aborts after `STREAM_SECONDS`. */
+function briefly(signal: AbortSignal): AbortSignal {
+  const stop = new AbortController();
+  // Not `AbortSignal.any`, whose timeout may be collected before it fires.
+  for (const end of [signal, AbortSignal.timeout(STREAM_SECONDS * 1000)])
+    end.addEventListener('abort', () => stop.abort(), { signal: stop.signal });
+  return signal.aborted ? signal : stop.signal;
+}
 
 const Cursor = z.object({ offset: z.number(), file: z.string() });
 
@@ -51,48 +61,47 @@ export type Outage = z.infer<typeof Outage>;
 
 const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
 
-export const logRoutes: ApiRoute[] = [
-  route({
+export const logs = {
+  readLogs: request({
     ...read,
-    id: 'readLogs',
     path: '/clusters/{clusterId}/logs',
     summary: 'Read a page of the logs of running or stopped nodes',
     description:
       'Separate the values of `nodes`, `levels` and `cursors` with commas. For the previous page, send `to=older` and each part’s `start` in `cursors`, as `ALIAS@OFFSET@FILE`. Secrets are masked for every role. `kind=job` requires the operator role.',
-    query: PageQuery,
-    response: z.object({ parts: z.array(Part) }),
-    handle: ({ params, query, request, actor }) =>
-      logPage(params.clusterId, query, actor.role, request.signal),
+    input: PageQuery,
+    output: z.object({ parts: z.array(Part) }),
+    run: ({ clusterId, ...query }, { role }, { http }) => logPage(clusterId, query, role, http.signal),
+    forApi: (page) => page,
   }),
-  route({
+  followLogs: request({
     ...read,
-    id: 'followLogs',
     path: '/clusters/{clusterId}/logs/follow',
     summary: 'Follow the logs of nodes as server-sent events',
     description: `The events are \`lines\`, \`gap\`, \`source\` and \`problem\`. Start with the \`end\` of a page in \`cursors\`. The stream closes after ${STREAM_SECONDS} seconds, or as soon as the token’s permissions change: connect again with the last event’s id as \`cursors\`. \`kind=job\` requires the operator role.`,
     download: 'text/event-stream',
-    query: FollowQuery,
-    response: z.custom<Response>(),
-    handle: ({ params, query, request, actor }) => {
-      const stop = new AbortController();
-      const { signal } = stop;
-      // Not `AbortSignal.any`, whose timeout may be collected before it fires.
-      for (const end of [
-        whileTokenUnchanged(actor.userId, actor.token.id),
-        AbortSignal.timeout(STREAM_SECONDS * 1000),
-      ])
-        end.addEventListener('abort', () => stop.abort(), { signal });
-      return followResponse(params.clusterId, query, actor.role, request, signal);
+    input: FollowQuery,
+    output: z.custom<Response>(),
+    run: ({ clusterId, ...query }, { role, token }, { http, signal }) =>
+      followResponse(clusterId, query, role, http, token ? briefly(signal) : signal),
+  }),
+  downloadLog: request({
+    method: 'GET',
+    role: 'viewer',
+    download: 'application/octet-stream',
+    input: DownloadQuery.extend(OfCluster.shape),
+    async run({ clusterId, ...query }, { role }, { signal }) {
+      const { body, fileName, type } = await logDownload(clusterId, query, role, signal);
+      const disposition = `attachment; filename*=UTF-8''${encodeURIComponent(fileName)}`;
+      return new Response(body, { headers: { 'Content-Type': type, 'Content-Disposition': disposition } });
     },
   }),
-  route({
+  getOutages: request({
     ...read,
-    id: 'getOutages',
     path: '/clusters/{clusterId}/outages',
     summary: 'Find out why nodes are down',
     description: 'Nodes on unreachable hosts are left out.',
-    response: z.object({ outages: z.array(Outage) }),
-    async handle({ params }) {
+    output: z.object({ outages: z.array(Outage) }),
+    async run(params) {
       const found = await outagesOf(await existingCluster(params));
       return {
         outages: found.map(({ at, ...rest }) => ({
@@ -102,4 +111,4 @@ export const logRoutes: ApiRoute[] = [
       };
     },
   }),
-];
+};

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { inSteps } from '@/lib/platform/db/in-steps';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { type AuditFilter, auditPage } from './queries';
+import { type AuditFilter, auditPage } from './entries';
 import { indexNextRange, rangesToSearch } from './search-index';
 
 const RARE = [3200, 3000, 2001, 1000, 1];

@@ -2,31 +2,33 @@ import 'server-only';
 import { csvLine, csvMark, noFormula } from '@/lib/core/format/csv';
 import { zoned } from '@/lib/core/format/zones';
 import { visibleLines } from '@/lib/core/show';
-import { type Locale, pick } from '@/lib/core/text';
+import type { Locale } from '@/lib/core/text';
+import type { AuditFilter } from '@/lib/platform/audit/queries';
+import { labelled } from '@/lib/platform/audit/sentences';
+import { type Actor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { outcomeWords } from './outcomes';
-import { type AuditFilter, type AuditRow, auditPage } from './queries';
-import { auditPairs, auditSentence } from './sentences';
-import { type Actor, writeAudit } from './write';
+import type { AuditEntry } from '@/lib/platform/db/generated/client';
+import { auditPage } from './entries';
+import { shownEntry } from './shown-entry';
 
 const heads = {
-  en: ['Time', 'User', 'Address', 'Cluster', 'Action', 'Outcome', 'Details', 'Code'],
-  zh: ['时间', '用户', '来源地址', '集群', '操作', '结果', '详情', '代码'],
+  en: ['Time', 'User', 'Address', 'Cluster', 'Action', 'Outcome', 'Details', 'Code', 'Note'],
+  zh: ['时间', '用户', '来源地址', '集群', '操作', '结果', '详情', '代码', '备注'],
 };
 
-function lineOf(row: AuditRow, locale: Locale, zone: string | undefined): string {
-  const outcome = outcomeWords[row.outcome];
+function lineOf(row: AuditEntry, locale: Locale, zone: string | undefined): string {
+  const { address, cluster, sentence, outcomeWord, pairs, action, note } = shownEntry(row, locale);
+  const details = pairs.map((pair) => labelled(pair, locale)).join('\n');
   const cells = [
-    zoned(Date.parse(row.at), zone),
+    zoned(row.at.getTime(), zone),
     row.userName,
-    row.address ?? '',
-    row.cluster ?? '',
-    auditSentence(row, locale),
-    outcome ? pick(outcome, locale) : row.outcome,
-    auditPairs(row, locale)
-      .map((pair) => pair.join(locale === 'zh' ? '：' : ': '))
-      .join('\n'),
-    row.action,
+    address,
+    cluster,
+    sentence,
+    outcomeWord,
+    details,
+    action,
+    note,
   ];
   return csvLine(cells.map(noFormula).map(visibleLines));
 }

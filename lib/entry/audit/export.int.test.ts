@@ -1,10 +1,10 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
+import { writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { auditPage } from './entries';
 import { auditCsv } from './export';
-import { auditPage } from './queries';
-import { writeAudit } from './write';
 
 withDatabase();
 

@@ -2,8 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { auditPage } from './entries';
 import { auditCsv } from './export';
-import { auditPage } from './queries';
 import { indexNextRange } from './search-index';
 
 const routine = { userName: 'schedule', action: 'cluster.update-boot-list', outcome: 'ok' };
