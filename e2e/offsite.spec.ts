@@ -216,9 +216,9 @@ test('an alert silence is audited, and its audit entries reach syslog after an o
         'alert-silence.create',
         'alert-silence.end',
       ]);
-    expect(await (await page.request.get('/api/monitoring/deck-rules.yml')).text()).toContain(
-      'DolphinDBNodeDown',
-    );
+    expect(
+      await (await page.request.get('/api/downloadMonitoringFile?file=deck-rules.yml')).text(),
+    ).toContain('DolphinDBNodeDown');
   } finally {
     await server.close();
   }

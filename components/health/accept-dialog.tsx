@@ -3,17 +3,15 @@
 import { type ReactNode, useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { DateField } from '@/components/form/date-field';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Dialog } from '@/components/ui/dialog';
 import { TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
-import type { RiskInput } from '@/lib/health/risks';
 import type { HealthEntry } from '@/lib/health/types';
 
 interface Props {
   clusterId: string;
   entry: HealthEntry;
-  accept: Action<RiskInput, void>;
   onClose: () => void;
 }
 
@@ -23,7 +21,7 @@ function dayIn(days: number): string {
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
-export function AcceptDialog({ clusterId, entry, accept, onClose }: Props): ReactNode {
+export function AcceptDialog({ clusterId, entry, onClose }: Props): ReactNode {
   const t = useT();
   const [reason, setReason] = useState('');
   const [day, setDay] = useState(() => dayIn(entry.level === 'critical' ? 1 : 30));
@@ -32,7 +30,7 @@ export function AcceptDialog({ clusterId, entry, accept, onClose }: Props): Reac
     <Dialog open onClose={onClose} title={t({ en: 'Accept this risk', zh: '接受该风险' })}>
       <ActionForm
         send={() =>
-          accept({
+          send('acceptRisk', {
             clusterId,
             key,
             level,

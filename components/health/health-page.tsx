@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { shownError } from '@/components/form/requests';
+import { send } from '@/components/form/use-action';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
 import { Panel } from '@/components/ui/panel';
@@ -13,20 +14,19 @@ import { isOutage } from './answers/headline';
 import { HealthAnswers } from './answers/health-answers';
 import { AreaList } from './area-list';
 import { SendButton } from './send-button';
-import { type HealthActions, useEntryRows } from './use-entry-rows';
+import { useEntryRows } from './use-entry-rows';
 import { useHealth } from './use-health';
 
 interface Props {
   clusterId: string;
   children?: ReactNode;
-  /** Absent for viewers. */
-  actions?: HealthActions;
+  mayOperate: boolean;
 }
 
-export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
+export function HealthPage({ clusterId, mayOperate, children }: Props): ReactNode {
   const t = useT();
   const { data: health, error, refetch } = useHealth(clusterId);
-  const { rows, dialogs } = useEntryRows(clusterId, actions, refetch);
+  const { rows, dialogs } = useEntryRows(clusterId, mayOperate, refetch);
   const checking = <Spinner label={t({ en: 'Checking…', zh: '正在检查…' })} />;
   // An old list could show a failing cluster as healthy.
   if (error) return <ErrorNotice error={shownError(error)} />;
@@ -48,7 +48,7 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
       <HealthAnswers
         clusterId={clusterId}
         answers={health.answers}
-        mayOperate={Boolean(actions)}
+        mayOperate={mayOperate}
         details={explained}
       />
       <Panel
@@ -56,8 +56,8 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
         actions={
           <>
             {health.checking ? checking : null}
-            {actions ? (
-              <SendButton kind="plain" send={() => actions.check({ clusterId })} done={refetch}>
+            {mayOperate ? (
+              <SendButton kind="plain" send={() => send('checkHealth', { clusterId })} done={refetch}>
                 {t({ en: 'Check now', zh: '立即检查' })}
               </SendButton>
             ) : null}

@@ -1,13 +1,12 @@
 'use client';
 
 import { type ReactNode, useEffect, useState } from 'react';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { useShortList } from '@/components/ui/short-list';
 import { useT } from '@/lib/core/i18n/client';
-import type { RiskInput, RiskKey } from '@/lib/health/risks';
-import type { HealthEntry, HealthView } from '@/lib/health/types';
+import type { HealthEntry } from '@/lib/health/types';
 import { AcceptDialog } from './accept-dialog';
 import { EntryRow } from './entry-row';
 import { SendButton } from './send-button';
@@ -18,13 +17,6 @@ const RebuildDialog = lazily(() => import('@/components/operations/review/rebuil
 const hostsToRebuild = (hrefs: string[]): string[] => [
   ...new Set(hrefs.flatMap((href) => href.split('#rebuild=')[1] ?? [])),
 ];
-
-export interface HealthActions {
-  check: Action<{ clusterId: string }, HealthView>;
-  accept: Action<RiskInput, void>;
-  withdraw: Action<RiskKey, void>;
-  close: Action<{ clusterId: string }, void>;
-}
 
 interface EntryRows {
   rows: (label: string, entries: HealthEntry[]) => ReactNode;
@@ -44,18 +36,14 @@ function EntryList({ label, children }: { label: string; children: ReactNode[] }
 }
 
 /** Lists Health's entries with their buttons. All lists of a page share the dialogs. */
-export function useEntryRows(
-  clusterId: string,
-  actions: HealthActions | undefined,
-  refetch: () => unknown,
-): EntryRows {
+export function useEntryRows(clusterId: string, mayOperate: boolean, refetch: () => unknown): EntryRows {
   const t = useT();
   const [accepting, setAccepting] = useState<HealthEntry>();
   const [isMoving, setMoving] = useState(false);
   const [rebuilding, setRebuilding] = useState<string[]>([]);
   useEffect(() => setRebuilding(hostsToRebuild([location.hash])), []);
   const moveButton = ({ fix }: HealthEntry): ReactNode =>
-    actions ? (
+    mayOperate ? (
       <Button small onClick={() => setMoving(true)}>
         {t(fix.label)}
       </Button>
@@ -63,15 +51,15 @@ export function useEntryRows(
   const rebuildButton = ({ evidence }: HealthEntry): ReactNode => {
     const hosts = hostsToRebuild(evidence.map(({ href }) => href));
     if (hosts.length === 0) return undefined;
-    return actions ? (
+    return mayOperate ? (
       <Button small onClick={() => setRebuilding(hosts)}>
         {t({ en: 'Rebuild the host…', zh: '重建主机…' })}
       </Button>
     ) : null;
   };
   const closeButton = ({ fix }: HealthEntry): ReactNode =>
-    actions ? (
-      <SendButton kind="plain" send={() => actions.close({ clusterId })} done={refetch}>
+    mayOperate ? (
+      <SendButton kind="plain" send={() => send('closeDirectories', { clusterId })} done={refetch}>
         {t(fix.label)}
       </SendButton>
     ) : null;
@@ -83,16 +71,16 @@ export function useEntryRows(
     <EntryList label={label}>
       {entries.map((entry) => (
         <EntryRow key={entry.key} entry={entry} ownFix={(buttons[entry.key] ?? rebuildButton)(entry)}>
-          {actions && entry.accepted ? (
+          {mayOperate && entry.accepted ? (
             <SendButton
               kind="plain"
-              send={() => actions.withdraw({ clusterId, key: entry.key })}
+              send={() => send('withdrawRisk', { clusterId, key: entry.key })}
               done={refetch}
             >
               {t({ en: 'Stop accepting', zh: '撤销接受' })}
             </SendButton>
           ) : null}
-          {actions && !entry.accepted && ['critical', 'warning'].includes(entry.level) ? (
+          {mayOperate && !entry.accepted && ['critical', 'warning'].includes(entry.level) ? (
             <Button small onClick={() => setAccepting(entry)}>
               {t({ en: 'Accept risk…', zh: '接受风险…' })}
             </Button>
@@ -105,14 +93,13 @@ export function useEntryRows(
     <>
       {' '}
       {isMoving ? <MoveDataDialog clusterId={clusterId} onClose={() => setMoving(false)} /> : null}
-      {actions && rebuilding.length > 0 ? (
+      {mayOperate && rebuilding.length > 0 ? (
         <RebuildDialog clusterId={clusterId} hosts={rebuilding} onClose={() => setRebuilding([])} />
       ) : null}
-      {actions && accepting ? (
+      {mayOperate && accepting ? (
         <AcceptDialog
           clusterId={clusterId}
           entry={accepting}
-          accept={actions.accept}
           onClose={() => {
             setAccepting(undefined);
             void refetch();

@@ -13,7 +13,7 @@ async function read(): Promise<void> {
   const ids = new Set(watchers.values());
   if (ids.size === 0) return;
   const own = ++round;
-  const address = `/api/verdicts${ids.size === 1 ? `?only=${[...ids]}` : ''}`;
+  const address = `/api/listVerdicts${ids.size === 1 ? `?only=${[...ids]}` : ''}`;
   // Without an answer, the last verdict is no longer known to be true.
   const all = await fetchJson<HealthSummary[]>(address, { signal: AbortSignal.timeout(30_000) }).catch(
     () => undefined,

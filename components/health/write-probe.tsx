@@ -1,24 +1,22 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
 import { useT } from '@/lib/core/i18n/client';
-import type { WriteProbeInput } from '@/lib/health/write-probe';
 
 interface Props {
   clusterId: string;
   enabled: boolean;
-  save: Action<WriteProbeInput, void>;
   mayChange: boolean;
 }
 
-export function WriteProbe({ clusterId, enabled, save, mayChange }: Props): ReactNode {
+export function WriteProbe({ clusterId, enabled, mayChange }: Props): ReactNode {
   const t = useT();
   const [isOn, setOn] = useState(enabled);
-  const { run, busy, error } = useAction(save, { done: () => setOn(!isOn) });
+  const { run, busy, error } = useAction('setWriteProbe', { done: () => setOn(!isOn) });
   return (
     <FoldRow
       title={t(

@@ -28,6 +28,11 @@ async function auditObject(tx: Tx, id: string): Promise<ReturnType<typeof about>
   return about('cluster', id, name);
 }
 
+const termsOf = ({ reason, endsAt }: { reason: string; endsAt: Date }) => ({
+  reason,
+  until: endsAt.toISOString(),
+});
+
 /** Leaves a problem out of the verdict until a date. Its alerts are still sent. */
 export async function acceptRisk(input: RiskInput, actor: Actor): Promise<void> {
   const { clusterId, key, reason } = input;
@@ -56,19 +61,28 @@ export async function acceptRisk(input: RiskInput, actor: Actor): Promise<void> 
   };
   await db().$transaction(async (tx) => {
     const where = { clusterId_key: { clusterId, key } };
+    const before = await tx.acceptedRisk.findUnique({ where });
     await tx.acceptedRisk.upsert({ where, create: { clusterId, key, ...data }, update: data });
     const subject = entry.subjects.filter(Boolean).slice(0, 20).join(', ') || undefined;
-    const details = { rule: key, subject, reason, until: endsAt.toISOString() };
-    await writeAudit(tx, actor, { action: 'risk.accept', ...(await auditObject(tx, clusterId)), details });
+    const details = { rule: key, subject, ...termsOf(data) };
+    const change = before ? { before: termsOf(before), after: termsOf(data) } : undefined;
+    await writeAudit(tx, actor, {
+      action: 'risk.accept',
+      ...(await auditObject(tx, clusterId)),
+      details,
+      change,
+    });
   });
 }
 
 /** Counts a problem in the verdict again. */
 export async function withdrawRisk({ clusterId, key }: RiskKey, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
-    const { count } = await tx.acceptedRisk.deleteMany({ where: { clusterId, key } });
-    if (count === 0) return;
+    const risk = await tx.acceptedRisk.findFirst({ where: { clusterId, key } });
+    if (!risk) return;
+    await tx.acceptedRisk.deleteMany({ where: { clusterId, key } });
+    const change = { before: termsOf(risk), after: null };
     const object = await auditObject(tx, clusterId);
-    await writeAudit(tx, actor, { action: 'risk.withdraw', ...object, details: { rule: key } });
+    await writeAudit(tx, actor, { action: 'risk.withdraw', ...object, details: { rule: key }, change });
   });
 }

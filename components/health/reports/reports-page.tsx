@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
 import { languageNames } from '@/components/alerts/words';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { describeSchedule } from '@/components/table-backups/backup/schedule';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -15,12 +15,10 @@ import { useT } from '@/lib/core/i18n/client';
 import type { ReportsView } from '@/lib/health/reports/queries';
 import { DeliveryBadge } from './delivery-badge';
 import { ReportTable } from './report-table';
-import { type SaveSchedule, ScheduleForm } from './schedule-form';
+import { ScheduleForm } from './schedule-form';
 
 const BUSY_MS = 2000;
 const RETRYING_MS = 15_000;
-
-type Create = Action<{ clusterId: string }, void>;
 
 function ScheduleSummary({ view: { schedule, channels } }: { view: ReportsView }): ReactNode {
   const t = useT();
@@ -55,10 +53,10 @@ function ScheduleSummary({ view: { schedule, channels } }: { view: ReportsView }
   );
 }
 
-function CreateButton({ view, create }: { view: ReportsView; create: Create }): ReactNode {
+function CreateButton({ view }: { view: ReportsView }): ReactNode {
   const t = useT();
   const router = useRouter();
-  const { run, busy, error } = useAction(create, { done: () => router.refresh() });
+  const { run, busy, error } = useAction('createHealthReport', { done: () => router.refresh() });
   return (
     <>
       <ErrorNotice error={error} />
@@ -84,12 +82,12 @@ function labelled(view: ReportsView, name: string): ReportsView {
 
 export function ReportsPage({
   view: given,
-  create,
-  save,
+  mayCreate,
+  maySchedule,
 }: {
   view: ReportsView;
-  create?: Create;
-  save?: SaveSchedule;
+  mayCreate: boolean;
+  maySchedule: boolean;
 }): ReactNode {
   const t = useT();
   const router = useRouter();
@@ -118,7 +116,7 @@ export function ReportsPage({
       <Panel
         title={t({ en: 'Schedule', zh: '计划' })}
         actions={
-          save && (
+          maySchedule && (
             <Button small onClick={() => setEditing(true)}>
               {edit}
             </Button>
@@ -148,12 +146,12 @@ export function ReportsPage({
       ) : null}
       <Panel
         title={t({ en: 'Health reports', zh: '健康报告' })}
-        actions={create && <CreateButton view={view} create={create} />}
+        actions={mayCreate && <CreateButton view={view} />}
       >
         <ReportTable view={view} />
       </Panel>
       <Dialog open={isEditing} onClose={() => setEditing(false)} title={edit}>
-        {isEditing && save ? <ScheduleForm view={view} save={save} done={saved} /> : null}
+        {isEditing ? <ScheduleForm view={view} done={saved} /> : null}
       </Dialog>
     </div>
   );

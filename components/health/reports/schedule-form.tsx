@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { languageNames } from '@/components/alerts/words';
 import { ActionForm } from '@/components/form/action-form';
 import { fieldsOf } from '@/components/form/fields-of';
-import type { Action } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { ZoneField } from '@/components/form/zone-field';
 import { ScheduleField } from '@/components/table-backups/backup/schedule-field';
 import { CheckboxField, SelectField } from '@/components/ui/field';
@@ -13,11 +13,8 @@ import { WordOptions } from '@/components/ui/word-options';
 import { typedForm } from '@/lib/core/format/offset-zone';
 import { useLocale, useT, useZone } from '@/lib/core/i18n/client';
 import type { ReportsView } from '@/lib/health/reports/queries';
-import type { ScheduleInput } from '@/lib/health/reports/schedule';
 import type { ReportSettings } from '@/lib/health/reports/types';
 import { DeliveryBadge } from './delivery-badge';
-
-export type SaveSchedule = Action<ScheduleInput, void>;
 
 const labels = {
   schedule: { en: 'Schedule', zh: '计划' },
@@ -25,16 +22,9 @@ const labels = {
   cron: { en: 'Cron expression', zh: 'cron 表达式' },
 };
 
-export function ScheduleForm({
-  view,
-  save,
-  done,
-}: {
-  view: ReportsView;
-  save: SaveSchedule;
-  done: () => void;
-}): ReactNode {
+export function ScheduleForm({ view, done }: { view: ReportsView; done: () => void }): ReactNode {
   const t = useT();
+  const save = useSave('setHealthReportSchedule', view.saved);
   const defaults = {
     // Feishu limits messages on the hour.
     cron: '7 8 * * *',

@@ -1,7 +1,8 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { addressOf } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -13,23 +14,20 @@ import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import type { BundleKey } from '@/lib/health/support/schemas';
 import type { BundleView } from '@/lib/health/support/types';
 import { TextDialog } from './text-dialog';
 
 interface Props {
   clusterId: string;
   bundle: BundleView;
-  discard: Action<BundleKey, void>;
   onChange: () => unknown;
 }
 
-export function BundleContents({ clusterId, bundle, discard, onChange }: Props) {
+export function BundleContents({ clusterId, bundle, onChange }: Props) {
   const t = useT();
   const [shown, setShown] = useState<string>();
-  const { run, busy, error } = useAction(discard, { done: onChange });
+  const { run, busy, error } = useAction('deleteSupportBundle', { done: onChange });
   const { id: bundleId, state, files, gaps, failure } = bundle;
-  const api = `/api/clusters/${clusterId}/support`;
   const size = formatBytes(files.reduce((sum, { bytes }) => sum + bytes, 0));
   const total = t({ en: `${counted(files.length, 'file')}, ${size}`, zh: `${files.length} 个文件，${size}` });
   const actions = (
@@ -38,7 +36,11 @@ export function BundleContents({ clusterId, bundle, discard, onChange }: Props) 
         {t({ en: 'Discard', zh: '丢弃' })}
       </Button>
       {state === 'ready' ? (
-        <a className={buttonClass('primary')} href={`${api}/download?bundleId=${bundleId}`} download>
+        <a
+          className={buttonClass('primary')}
+          href={addressOf('downloadSupportBundle', { clusterId, bundleId })}
+          download
+        >
           {t({ en: 'Download zip', zh: '下载 zip' })}
         </a>
       ) : null}
@@ -106,7 +108,8 @@ export function BundleContents({ clusterId, bundle, discard, onChange }: Props) 
       {shown ? (
         <TextDialog
           title={shown}
-          address={`${api}/file?${new URLSearchParams({ bundleId, path: shown })}`}
+          request="getBundlePage"
+          input={{ clusterId, bundleId, path: shown }}
           onClose={() => setShown(undefined)}
         />
       ) : null}

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { DateField } from '@/components/form/date-field';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { fieldValue } from '@/components/operations/review/start-terms';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -14,7 +14,6 @@ import { formatBytes } from '@/lib/core/format/units';
 import { instantsOf } from '@/lib/core/format/wall-time';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { BundleInput } from '@/lib/health/support/schemas';
 import { type BundleView, limits } from '@/lib/health/support/types';
 
 const CUSTOM = 0;
@@ -31,11 +30,10 @@ interface Props {
   aliases: string[];
   node: string | undefined;
   state: BundleView['state'] | undefined;
-  action: Action<BundleInput, void>;
   onChange: () => unknown;
 }
 
-export function BundleForm({ clusterId, aliases, node, state, action, onChange }: Props) {
+export function BundleForm({ clusterId, aliases, node, state, onChange }: Props) {
   const t = useT();
   const zone = useZone();
   const [chosen, setChosen] = useState(node ? [node] : aliases.length > limits.nodes ? [] : aliases);
@@ -43,7 +41,7 @@ export function BundleForm({ clusterId, aliases, node, state, action, onChange }
   const [from, setFrom] = useState(() => fieldValue(Date.now() - 3_600_000, zone));
   const [to, setTo] = useState(() => fieldValue(Date.now(), zone));
   const [jobLogs, setJobLogs] = useState(false);
-  const { run, busy, error } = useAction(action, { done: onChange });
+  const { run, busy, error } = useAction('collectSupportBundle', { done: onChange });
   const instants = (value: string) => instantsOf(Date.parse(`${value}Z`), zone);
   const submit = () => {
     const range = minutes === CUSTOM ? { from: instants(from).first, to: instants(to).last } : { minutes };

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
@@ -13,11 +13,10 @@ import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import type { TraceInput } from '@/lib/health/support/schemas';
-import { limits, type SupportView } from '@/lib/health/support/types';
+import { limits } from '@/lib/health/support/types';
 import { TextDialog } from './text-dialog';
 
-type Traces = SupportView['traces'];
+type Traces = { id: string; alias: string; at: number }[];
 const MINUTE = 60_000;
 
 /** Says when the second trace is due. Traces older than half an hour belong to another incident. */
@@ -46,11 +45,10 @@ interface Props {
   aliases: string[];
   node: string | undefined;
   traces: Traces | undefined;
-  action: Action<TraceInput, void>;
   onChange: () => unknown;
 }
 
-export function StackTraces({ clusterId, aliases, node, traces, action, onChange }: Props) {
+export function StackTraces({ clusterId, aliases, node, traces, onChange }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const [alias, setAlias] = useState(node ?? aliases[0] ?? '');
@@ -58,7 +56,7 @@ export function StackTraces({ clusterId, aliases, node, traces, action, onChange
   const [shown, setShown] = useState<Traces[number]>();
   const list = useShortList(traces ?? [], { size: 5 });
   const close = () => setAsking(false);
-  const { run, busy, error } = useAction(action, {
+  const { run, busy, error } = useAction('takeStackTrace', {
     done: () => {
       close();
       return onChange();
@@ -139,7 +137,8 @@ export function StackTraces({ clusterId, aliases, node, traces, action, onChange
       {shown ? (
         <TextDialog
           title={`${title} · ${shown.alias}`}
-          address={`/api/clusters/${clusterId}/support/trace?traceId=${shown.id}`}
+          request="getTracePage"
+          input={{ clusterId, traceId: shown.id }}
           onClose={() => setShown(undefined)}
         />
       ) : null}

@@ -1,30 +1,35 @@
 'use client';
 
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/requests';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Options, SelectField } from '@/components/ui/field';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import type { TextPage } from '@/lib/health/support/types';
+import type { InputOf } from '@/lib/entry/api/requests';
+
+type Paged = 'getBundlePage' | 'getTracePage';
+
+interface Props {
+  title: string;
+  request: Paged;
+  input: InputOf<Paged>;
+  onClose: () => void;
+}
 
 /** Shows a long text page by page. Mount it to open it. */
-export function TextDialog({
-  title,
-  address,
-  onClose,
-}: {
-  title: string;
-  address: string;
-  onClose: () => void;
-}) {
+export function TextDialog({ title, request, input, onClose }: Props) {
   const t = useT();
   const [page, setPage] = useState(0);
-  const { data, error, isFetching } = useRead<TextPage>([address, page], `${address}&page=${page}`, {
-    placeholderData: (before) => before,
-    gcTime: 0,
-  });
+  const { data, error, isFetching } = useRequest(
+    request,
+    { ...input, page },
+    {
+      placeholderData: (before) => before,
+      gcTime: 0,
+    },
+  );
   return (
     <Dialog open wide title={<span className="wrap-anywhere">{title}</span>} onClose={onClose}>
       <div className="flex flex-col gap-3">

@@ -1,5 +1,7 @@
 'use client';
 
+import { send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
@@ -26,9 +28,12 @@ const defaults: LdapConfig = {
 
 export function LdapForm(props: ProviderProps<LdapConfig>) {
   const t = useT();
+  const save = useSave('saveLdap', props.saved);
   return (
     <ProviderForm
       {...props}
+      save={save}
+      test={(input) => send('testLdap', input)}
       defaults={defaults}
       secretLabel={{ en: 'Bind password', zh: '绑定密码' }}
       groupExample="cn=dba,ou=groups,dc=example,dc=com"

@@ -1,5 +1,7 @@
 'use client';
 
+import { send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { CopyButton } from '@/components/ui/copy-button';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
@@ -21,9 +23,12 @@ const defaults: OidcConfig = {
 
 export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & { redirectUri: string }) {
   const t = useT();
+  const save = useSave('saveOidc', props.saved);
   return (
     <ProviderForm
       {...props}
+      save={save}
+      test={(input) => send('testOidc', input)}
       defaults={defaults}
       secretLabel={{ en: 'Client secret', zh: '客户端密钥' }}
       groupExample="deck-operators"

@@ -1,23 +1,17 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import type { Action } from '@/components/form/use-action';
 import { SettingsPanel } from '@/components/platform/settings/settings-panel';
 import { SelectField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
 import type { TwoFactorPolicy } from '@/lib/identity/sign-in/schemas';
-import { policyNames } from '@/lib/identity/sign-in/words';
-
-interface Props {
-  value: TwoFactorPolicy;
-  save: Action<{ policy: TwoFactorPolicy }, void>;
-}
+import { policyNames, savedPolicy } from '@/lib/identity/sign-in/words';
 
 const label = { en: 'Two-factor requirement', zh: '适用范围' };
 
-export function PolicyForm({ value, save }: Props): ReactNode {
+export function PolicyForm({ value }: { value: TwoFactorPolicy }): ReactNode {
   const t = useT();
   return (
     <SettingsPanel
@@ -33,7 +27,9 @@ export function PolicyForm({ value, save }: Props): ReactNode {
         ],
       ]}
       initial={value}
-      save={(policy) => save({ policy })}
+      request="saveTwoFactorPolicy"
+      saved={savedPolicy(value)}
+      inputOf={(policy) => ({ policy })}
     >
       {(policy, setPolicy) => (
         <SelectField

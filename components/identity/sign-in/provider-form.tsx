@@ -22,8 +22,8 @@ import { TestResult } from './test-result';
 export interface ProviderProps<Config> {
   view?: ProviderView<Config>;
   clusters: { id: string; name: string }[];
-  save: Action<ProviderInput<Config>, { losing: string[] }>;
-  test: Action<ProviderInput<Config>, TestReport>;
+  /** What a save replaces. */
+  saved: object | null;
 }
 
 /** What a provider needs to lay out its own fields. */
@@ -35,7 +35,9 @@ interface Parts<Config> {
   caField: ReactNode;
 }
 
-interface Props<Config> extends ProviderProps<Config> {
+interface Props<Config> extends Omit<ProviderProps<Config>, 'saved'> {
+  save: Action<ProviderInput<Config>, { losing: string[] }>;
+  test: Action<ProviderInput<Config>, TestReport>;
   defaults: Config;
   secretLabel: Text;
   groupExample: string;

@@ -1,6 +1,6 @@
 'use client';
 
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -17,7 +17,6 @@ interface Props {
   id: ProviderId;
   view?: ProviderView<Partial<Limits>>;
   address?: string;
-  check: Action<{ provider: ProviderId }, void>;
 }
 
 const purposes = {
@@ -31,9 +30,9 @@ const purposes = {
   },
 };
 
-export function ProviderPanel({ id, view, address, check }: Props) {
+export function ProviderPanel({ id, view, address }: Props) {
   const t = useT();
-  const { run, busy, error } = useAction(check);
+  const { run, busy, error } = useAction('checkUsers');
   const isOn = view?.enabled;
   const failure = isOn ? view.checkError : undefined;
   const hours = limitsOf(view?.config).pauseAfterHours;

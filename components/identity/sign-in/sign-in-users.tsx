@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
@@ -16,7 +16,6 @@ import { methodNames } from '@/lib/identity/sign-in/words';
 interface Props {
   rows: SignInUser[];
   ownId: string;
-  reset: Action<{ id: string }, void>;
 }
 
 const states = {
@@ -27,7 +26,7 @@ const states = {
 };
 const tones = { active: 'running', disabled: 'stopped', removed: 'stopped', paused: 'attention' } as const;
 
-export function SignInUsers({ rows, ownId, reset }: Props) {
+export function SignInUsers({ rows, ownId }: Props) {
   const t = useT();
   const [resetting, setResetting] = useState<SignInUser>();
   const title = t({ en: 'Users', zh: '用户' });
@@ -81,7 +80,7 @@ export function SignInUsers({ rows, ownId, reset }: Props) {
       {footer}
       <RemoveDialog
         row={resetting}
-        remove={reset}
+        remove={({ id }) => send('resetTwoFactor', { userId: id })}
         title={{
           en: `Reset two-factor sign-in for ${resetting?.name}?`,
           zh: `重置 ${resetting?.name} 的双重认证？`,

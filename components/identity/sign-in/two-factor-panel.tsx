@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -9,19 +9,10 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { OwnSignIn } from '@/lib/identity/sign-in/queries';
-import type { EnrolInput } from '@/lib/identity/sign-in/schemas';
 import type { Offer } from '@/lib/identity/sign-in/two-factor/enrol';
 import { CodeForm } from './code-form';
 import { EnrolForm } from './enrol-form';
 import { RecoveryCodes } from './recovery-codes';
-
-interface Props {
-  state: OwnSignIn;
-  getOffer: Action<Record<string, never>, Offer>;
-  enrol: Action<EnrolInput, string[]>;
-  renew: Action<{ code: string }, string[]>;
-  turnOff: Action<{ code: string }, void>;
-}
 
 const titles = {
   enrol: { en: 'Set up an authenticator app', zh: '设置身份验证器' },
@@ -31,11 +22,11 @@ const titles = {
 };
 type Step = { kind: 'enrol'; offer: Offer } | { kind: 'codes'; codes: string[] } | { kind: 'renew' | 'off' };
 
-export function TwoFactorPanel({ state, getOffer, enrol, renew, turnOff }: Props) {
+export function TwoFactorPanel({ state }: { state: OwnSignIn }) {
   const t = useT();
   const { hasTwoFactor, isRequired, recoveryCodesLeft: left } = state;
   const [step, setStep] = useState<Step>();
-  const start = useAction(getOffer, { done: (offer) => setStep({ kind: 'enrol', offer }) });
+  const start = useAction('offerAuthenticator', { done: (offer) => setStep({ kind: 'enrol', offer }) });
   const close = () => setStep(undefined);
   const showCodes = (codes: string[]) => setStep({ kind: 'codes', codes });
   return (
@@ -81,17 +72,26 @@ export function TwoFactorPanel({ state, getOffer, enrol, renew, turnOff }: Props
         title={step && t(titles[step.kind])}
       >
         {step?.kind === 'enrol' ? (
-          <EnrolForm offer={step.offer} replaces={hasTwoFactor} enrol={enrol} done={showCodes} />
+          <EnrolForm
+            offer={step.offer}
+            replaces={hasTwoFactor}
+            enrol={(input) => send('enrolAuthenticator', input)}
+            done={showCodes}
+          />
         ) : null}
         {step?.kind === 'renew' ? (
           <CodeForm
-            send={renew}
+            send={(input) => send('renewRecoveryCodes', input)}
             done={showCodes}
             verb={{ en: 'Replace all recovery codes', zh: '替换全部恢复码' }}
           />
         ) : null}
         {step?.kind === 'off' ? (
-          <CodeForm send={turnOff} done={close} verb={{ en: 'Turn off', zh: '关闭' }} />
+          <CodeForm
+            send={(input) => send('turnOffTwoFactor', input)}
+            done={close}
+            verb={{ en: 'Turn off', zh: '关闭' }}
+          />
         ) : null}
         {step?.kind === 'codes' ? <RecoveryCodes codes={step.codes} done={close} /> : null}
       </Dialog>

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
@@ -12,7 +12,6 @@ import type { CreateTokenInput } from '@/lib/identity/tokens/schemas';
 export interface TokenChoices {
   clusters: { id: string; name: string }[];
   highestRole: RoleName;
-  create: Action<CreateTokenInput, { secret: string }>;
 }
 
 const lifetimes = [7, 30, 90, 180, 365];
@@ -20,7 +19,6 @@ const lifetimes = [7, 30, 90, 180, 365];
 export function TokenForm({
   clusters,
   highestRole,
-  create,
   done,
 }: TokenChoices & { done: (secret: string) => void }) {
   const t = useT();
@@ -33,7 +31,7 @@ export function TokenForm({
   const { clusterIds } = input;
   return (
     <ActionForm
-      send={() => create(input)}
+      send={() => send('createToken', input)}
       done={({ secret }) => done(secret)}
       success={{ en: 'Token created.', zh: '已创建令牌。' }}
       verb={{ en: 'Create token', zh: '创建令牌' }}

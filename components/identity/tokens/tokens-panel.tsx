@@ -3,7 +3,7 @@
 import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
@@ -42,10 +42,9 @@ const hasEnded = ({ state }: TokenRow): boolean => state === 'revoked' || state 
 
 interface Props extends TokenChoices {
   rows: TokenRow[];
-  revoke: Action<{ id: string }, void>;
 }
 
-export function TokensPanel({ rows, revoke, ...choices }: Props) {
+export function TokensPanel({ rows, ...choices }: Props) {
   const t = useT();
   const [adding, setAdding] = useState(false);
   const [secret, setSecret] = useState<string>();
@@ -105,7 +104,7 @@ export function TokensPanel({ rows, revoke, ...choices }: Props) {
       </Dialog>
       <RemoveDialog
         row={revoking}
-        remove={revoke}
+        remove={({ id }) => send('revokeToken', { tokenId: id })}
         title={{ en: `Revoke ${revoking?.name}?`, zh: `吊销令牌 ${revoking?.name}？` }}
         action={{ en: 'Revoke', zh: '吊销' }}
         success={{ en: 'Token revoked.', zh: '已吊销令牌。' }}

@@ -1,7 +1,7 @@
 'use client';
 
 import type { UseQueryOptions, UseQueryResult } from '@tanstack/react-query';
-import { useRead } from '@/components/form/requests';
+import { useRequest } from '@/components/form/requests';
 import type { HealthView } from '@/lib/health/types';
 
 /** A cluster's health, shared by all readers on a page. None is kept for the next page, where it would be old. */
@@ -9,8 +9,5 @@ export function useHealthQuery(
   clusterId: string,
   options: Partial<UseQueryOptions<HealthView>>,
 ): UseQueryResult<HealthView> {
-  return useRead<HealthView>(['health', clusterId], `/api/clusters/${clusterId}/health`, {
-    ...options,
-    gcTime: 0,
-  });
+  return useRequest('getHealth', { clusterId }, { ...options, gcTime: 0 });
 }

@@ -3,12 +3,11 @@
 import { AlertTriangle } from 'lucide-react';
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/roles';
-import type { UpdateUserInput } from '@/lib/identity/auth/schemas';
 import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 
 type Grants = UserRow['clusters'];
@@ -55,17 +54,17 @@ export function ClusterRoleFields({ clusters, base, value, onChange }: FieldsPro
 interface FormProps {
   user: UserRow;
   clusters: GrantableCluster[];
-  update: Action<UpdateUserInput, void>;
   done: () => void;
 }
 
 /** Edits a user's per-cluster roles. */
-export function ClusterRolesForm({ user, clusters, update, done }: FormProps) {
+export function ClusterRolesForm({ user, clusters, done }: FormProps) {
   const t = useT();
   const [value, setValue] = useState(user.clusters);
+  const update = useSave('updateUser', user.saved);
   return (
     <ActionForm
-      send={() => update({ id: user.id, clusters: value })}
+      send={() => update({ userId: user.id, clusters: value })}
       done={done}
       success={{ en: 'Saved.', zh: '已保存。' }}
     >

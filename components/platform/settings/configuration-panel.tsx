@@ -1,19 +1,17 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
-import type { ConfigurationSettings } from '@/lib/platform/settings/configuration';
+import type { GeneralSettings } from '@/lib/platform/settings/settings';
 import { SettingsPanel } from './settings-panel';
 
 interface Props {
-  value: ConfigurationSettings;
+  value: GeneralSettings;
   mayEdit: boolean;
-  save: Action<ConfigurationSettings, void>;
 }
 
-export function ConfigurationPanel({ value, mayEdit, save }: Props): ReactNode {
+export function ConfigurationPanel({ value, mayEdit }: Props): ReactNode {
   const t = useT();
   return (
     <SettingsPanel
@@ -26,7 +24,9 @@ export function ConfigurationPanel({ value, mayEdit, save }: Props): ReactNode {
         ],
       ]}
       initial={String(value.driftMinutes)}
-      save={(minutes) => save({ driftMinutes: Number(minutes) })}
+      request="updateGeneralSettings"
+      saved={value}
+      inputOf={(minutes) => ({ driftMinutes: Number(minutes) })}
     >
       {(minutes, setMinutes) => (
         <TextField

@@ -1,27 +1,20 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
+import type { GeneralSettings } from '@/lib/platform/settings/settings';
 import { SettingsPanel } from './settings-panel';
 
-interface Downloads {
-  /** Base URL for package downloads. */
-  base: string;
-  /** Repository of images. */
-  images: string;
-}
-
-interface Props extends Downloads {
+interface Props {
+  value: GeneralSettings;
   mayEdit: boolean;
-  save: Action<Downloads, void>;
 }
 
 const baseLabel = { en: 'Base address', zh: '下载基址' };
 const imagesLabel = { en: 'Image repository', zh: '镜像仓库' };
 
-export function DownloadPanel({ mayEdit, save, ...stored }: Props): ReactNode {
+export function DownloadPanel({ value, mayEdit }: Props): ReactNode {
   const t = useT();
   return (
     <SettingsPanel
@@ -31,23 +24,25 @@ export function DownloadPanel({ mayEdit, save, ...stored }: Props): ReactNode {
         [
           baseLabel,
           <code key="base" className="text-[13px]">
-            {stored.base}
+            {value.downloadBase}
           </code>,
         ],
         [
           imagesLabel,
           <code key="images" className="text-[13px]">
-            {stored.images}
+            {value.imageRepository}
           </code>,
         ],
       ]}
-      initial={stored}
-      save={save}
+      initial={{ base: value.downloadBase, images: value.imageRepository }}
+      request="updateGeneralSettings"
+      saved={value}
+      inputOf={({ base, images }) => ({ downloadBase: base, imageRepository: images })}
     >
       {({ base, images }, setValue) => (
         <>
           <TextField
-            field="base"
+            field="downloadBase"
             mono
             label={t(baseLabel)}
             help={t({
@@ -58,7 +53,7 @@ export function DownloadPanel({ mayEdit, save, ...stored }: Props): ReactNode {
             onChange={(event) => setValue({ base: event.target.value, images })}
           />
           <TextField
-            field="images"
+            field="imageRepository"
             mono
             label={t(imagesLabel)}
             help={t({

@@ -3,7 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -12,11 +13,11 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import type { ConfirmInput } from '@/lib/continuity/restore/confirm';
 import type { HeldItem } from '@/lib/continuity/restore/held-items';
 import { startNote } from '@/lib/continuity/restore/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
+import type { SavedUser } from '@/lib/identity/auth/saved-user';
 import type { HeldKind } from '@/lib/platform/settings/restore-hold';
 
 const heads: Text[] = [
@@ -25,8 +26,6 @@ const heads: Text[] = [
   { en: 'Details', zh: '详情' },
   { en: 'Actions', zh: '操作' },
 ];
-
-const blank: Text = { en: '', zh: '' };
 
 const deletes: Text = {
   en: 'Deck deletes old backups again. You cannot undo a deletion.',
@@ -87,16 +86,11 @@ const effects: Record<HeldKind, Text> = {
 interface Props {
   restoredAt: string;
   items: HeldItem[];
-  confirm: Action<ConfirmInput, void>;
-  revoke: Action<{ id: string }, void>;
-  updateUser: Action<{ id: string; disabled: boolean }, void>;
-  reject: Action<{ clusterId: string; id: string }, void>;
 }
 
 /** Lists what waits after a restore, to be confirmed singly or all together. */
-export function HeldPanel({ restoredAt, items, confirm, revoke, updateUser, reject }: Props) {
+export function HeldPanel({ restoredAt, items }: Props) {
   const t = useT();
-  const router = useRouter();
   const [chosen, setChosen] = useState<HeldItem[]>([]);
   const [ending, setEnding] = useState<HeldItem>();
   const title = t({ en: 'On hold', zh: '已挂起' });
@@ -118,11 +112,6 @@ export function HeldPanel({ restoredAt, items, confirm, revoke, updateUser, reje
     </Button>
   );
   const users = items.filter(({ kind }) => kind === 'user');
-  const words = ending && endings[ending.kind];
-  const end = ({ id }: { id: string }) => {
-    if (ending?.kind === 'user') return updateUser({ id, disabled: true });
-    return ending?.kind === 'token' ? revoke({ id }) : reject({ id, clusterId: ending?.cluster?.id ?? '' });
-  };
   return (
     <Panel
       title={title}
@@ -149,20 +138,37 @@ export function HeldPanel({ restoredAt, items, confirm, revoke, updateUser, reje
         ))}
       </Table>
       {footer}
-      <ConfirmHeld restoredAt={restoredAt} chosen={chosen} confirm={confirm} onClose={() => setChosen([])} />
-      <RemoveDialog
-        row={ending}
-        kind={ending?.kind === 'token' ? 'danger' : 'primary'}
-        remove={end}
-        title={ending?.title ?? blank}
-        action={words?.verb}
-        success={words?.success ?? blank}
-        onClose={() => setEnding(undefined)}
-        onRemoved={() => router.refresh()}
-      >
-        <p>{t(words?.effect ?? blank)}</p>
-      </RemoveDialog>
+      <ConfirmHeld restoredAt={restoredAt} chosen={chosen} onClose={() => setChosen([])} />
+      {ending ? <EndHeld item={ending} onClose={() => setEnding(undefined)} /> : null}
     </Panel>
+  );
+}
+
+function EndHeld({ item, onClose }: { item: HeldItem; onClose: () => void }) {
+  const t = useT();
+  const router = useRouter();
+  const { id, kind, title, cluster, saved } = item;
+  const updateUser = useSave('updateUser', saved as SavedUser);
+  const words = endings[kind];
+  if (!words) return null;
+  const end = () => {
+    if (kind === 'user') return updateUser({ userId: id, disabled: true });
+    if (kind === 'token') return send('revokeToken', { tokenId: id });
+    return send('rejectRequest', { requestId: id, clusterId: cluster?.id ?? '' });
+  };
+  return (
+    <RemoveDialog
+      row={item}
+      kind={kind === 'token' ? 'danger' : 'primary'}
+      remove={end}
+      title={title}
+      action={words.verb}
+      success={words.success}
+      onClose={onClose}
+      onRemoved={() => router.refresh()}
+    >
+      <p>{t(words.effect)}</p>
+    </RemoveDialog>
   );
 }
 
@@ -207,11 +213,11 @@ function HeldLine({ item, onConfirm, onEnd }: { item: HeldItem; onConfirm: () =>
   );
 }
 
-type ConfirmProps = Pick<Props, 'restoredAt' | 'confirm'> & { chosen: HeldItem[]; onClose: () => void };
+type ConfirmProps = Pick<Props, 'restoredAt'> & { chosen: HeldItem[]; onClose: () => void };
 
-function ConfirmHeld({ restoredAt, chosen, confirm, onClose }: ConfirmProps) {
+function ConfirmHeld({ restoredAt, chosen, onClose }: ConfirmProps) {
   const t = useT();
-  const { run, busy, error, clear } = useAction(confirm, {
+  const { run, busy, error, clear } = useAction('confirmHeld', {
     done: onClose,
     success: { en: 'Confirmed.', zh: '已确认。' },
   });

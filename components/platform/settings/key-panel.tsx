@@ -1,7 +1,7 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -11,17 +11,16 @@ import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import type { KeyCopyInput, KeyView } from '@/lib/platform/settings/saved-key';
+import type { KeyView } from '@/lib/platform/settings/saved-key';
 
 interface Props {
   view: KeyView;
-  confirm: Action<KeyCopyInput, void>;
 }
 
-function ConfirmForm({ view: { id, file, isApart }, confirm }: Props): ReactNode {
+function ConfirmForm({ view: { id, file, isApart } }: Props): ReactNode {
   const t = useT();
   const [copy, setCopy] = useState('');
-  const { run, busy, error } = useAction(confirm, {
+  const { run, busy, error } = useAction('confirmKey', {
     success: { en: 'Your copy is correct.', zh: '密钥副本正确。' },
   });
   const risk = isApart

@@ -1,24 +1,19 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { addressOf } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 
-interface Props {
-  enabled: boolean;
-  create: Action<Record<string, never>, string>;
-  remove: Action<Record<string, never>, void>;
-}
-
-export function MetricsPanel({ enabled, create, remove }: Props) {
+export function MetricsPanel({ enabled }: { enabled: boolean }) {
   const t = useT();
   const [token, setToken] = useState<string>();
-  const made = useAction(create, { done: setToken });
-  const removed = useAction(remove, {
+  const made = useAction('createMetricsToken', { done: setToken });
+  const removed = useAction('removeMetricsToken', {
     done: () => setToken(undefined),
     success: { en: '/metrics is off.', zh: '/metrics 已关闭。' },
   });
@@ -64,10 +59,18 @@ export function MetricsPanel({ enabled, create, remove }: Props) {
               {t({ en: 'Turn off', zh: '关闭' })}
             </Button>
           ) : null}
-          <a className={buttonClass()} href="/api/monitoring/deck-rules.yml" download>
+          <a
+            className={buttonClass()}
+            href={addressOf('downloadMonitoringFile', { file: 'deck-rules.yml' })}
+            download
+          >
             {t({ en: 'Download alert rules', zh: '下载告警规则' })}
           </a>
-          <a className={buttonClass()} href="/api/monitoring/deck-dashboard.json" download>
+          <a
+            className={buttonClass()}
+            href={addressOf('downloadMonitoringFile', { file: 'deck-dashboard.json' })}
+            download
+          >
             {t({ en: 'Download Grafana dashboard', zh: '下载 Grafana 仪表盘' })}
           </a>
         </div>

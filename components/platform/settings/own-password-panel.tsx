@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -12,15 +12,13 @@ import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import { passwordHelp } from '@/lib/identity/auth/password-rules';
 
-type Change = Action<{ current: string; next: string }, void>;
-
 /** The signed-in user's own password; a change signs them out everywhere. */
-export function OwnPasswordPanel({ change }: { change: Change }) {
+export function OwnPasswordPanel() {
   const t = useT();
   const router = useRouter();
   const [current, setCurrent] = useState('');
   const [next, setNext] = useState('');
-  const { run, busy, error } = useAction(change, {
+  const { run, busy, error } = useAction('changeOwnPassword', {
     done: () => router.push('/sign-in'),
     success: { en: 'Password changed. Sign in again.', zh: '密码已修改，请重新登录。' },
   });

@@ -1,7 +1,8 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { type Noted, useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -9,28 +10,40 @@ import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
+import type { Replaced, SaveName } from '@/lib/entry/api/requests';
 
-interface FormProps<Draft> {
+interface FormProps<N extends SaveName, Draft> {
+  request: N;
+  saved: Replaced<N>;
   /** What the form holds when it opens. */
   initial: Draft;
-  save: Action<Draft, void>;
+  inputOf: (draft: Draft) => Noted<N>;
   children: (draft: Draft, setDraft: (draft: Draft) => void) => ReactNode;
 }
 
-interface Props<Draft> extends FormProps<Draft> {
+interface Props<N extends SaveName, Draft> extends FormProps<N, Draft> {
   title: Text;
   /** The stored settings, as label and value. */
   facts: [Text, ReactNode][];
   mayEdit: boolean;
 }
 
-function EditForm<Draft>({ initial, save, children }: FormProps<Draft>): ReactNode {
+function EditForm<N extends SaveName, Draft>({
+  request,
+  saved,
+  initial,
+  inputOf,
+  children,
+}: FormProps<N, Draft>): ReactNode {
   const t = useT();
   const close = useCloseDialog();
   const [draft, setDraft] = useState(initial);
-  const { run, busy, error } = useAction(save, { done: close, success: { en: 'Saved.', zh: '已保存。' } });
+  const { run, busy, error } = useAction(useSave(request, saved), {
+    done: close,
+    success: { en: 'Saved.', zh: '已保存。' },
+  });
   return (
-    <Form onSubmit={() => run(draft)}>
+    <Form onSubmit={() => run(inputOf(draft))}>
       {children(draft, setDraft)}
       <DialogFooter onClose={close} error={error}>
         <Button type="submit" kind="primary" busy={busy}>
@@ -42,7 +55,12 @@ function EditForm<Draft>({ initial, save, children }: FormProps<Draft>): ReactNo
 }
 
 /** Settings that are saved together: their values, and their form behind a button. */
-export function SettingsPanel<Draft>({ title, facts, mayEdit, ...form }: Props<Draft>): ReactNode {
+export function SettingsPanel<N extends SaveName, Draft>({
+  title,
+  facts,
+  mayEdit,
+  ...form
+}: Props<N, Draft>): ReactNode {
   const t = useT();
   return (
     <Panel

@@ -1,7 +1,6 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -64,10 +63,9 @@ const fields: Field[] = [
 interface Props {
   value: StatusSettings;
   mayEdit: boolean;
-  save: Action<StatusSettings, void>;
 }
 
-export function StatusPanel({ value, mayEdit, save }: Props): ReactNode {
+export function StatusPanel({ value, mayEdit }: Props): ReactNode {
   const t = useT();
   return (
     <SettingsPanel
@@ -75,9 +73,9 @@ export function StatusPanel({ value, mayEdit, save }: Props): ReactNode {
       mayEdit={mayEdit}
       facts={fields.map(({ name, label, unit }) => [label, `${value[name]} ${t(unit)}`])}
       initial={Object.fromEntries(fields.map(({ name }) => [name, String(value[name])]))}
-      save={(form) =>
-        save(Object.fromEntries(fields.map(({ name }) => [name, Number(form[name])])) as StatusSettings)
-      }
+      request="updateMonitoringSettings"
+      saved={value}
+      inputOf={(form) => Object.fromEntries(fields.map(({ name }) => [name, Number(form[name])]))}
     >
       {(form, setForm) =>
         fields.map(({ name, label, unit, help, min, max }) => (

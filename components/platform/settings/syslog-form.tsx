@@ -2,7 +2,8 @@
 
 import { useState } from 'react';
 import { fieldsOf } from '@/components/form/fields-of';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { useCloseDialog } from '@/components/ui/dialog-button';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -11,23 +12,17 @@ import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { hostFieldProblem } from '@/lib/core/symptoms';
-import type { ForwardingView, ReceiverInput } from '@/lib/platform/syslog/schemas';
-
-interface Props {
-  saved: ForwardingView | null;
-  save: Action<ReceiverInput, void>;
-  test: Action<ReceiverInput, void>;
-}
+import type { ForwardingView } from '@/lib/platform/syslog/schemas';
 
 const blank = { enabled: true, host: '', port: 6514, tls: true, ca: '', clientCert: '' };
 
-export function SyslogForm({ saved, save, test }: Props) {
+export function SyslogForm({ view }: { view: ForwardingView | null }) {
   const t = useT();
   const close = useCloseDialog();
   const [isReceived, setReceived] = useState(false);
   const [draft, setDraft] = useState(() => {
-    const { enabled, host, port, tls, ca, clientCert } = saved ?? blank;
-    const framing = saved?.framing ?? 'octet-counting';
+    const { enabled, host, port, tls, ca, clientCert } = view ?? blank;
+    const framing = view?.framing ?? 'octet-counting';
     return {
       enabled,
       host,
@@ -43,12 +38,12 @@ export function SyslogForm({ saved, save, test }: Props) {
   const set = (change: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...change }));
   const field = fieldsOf(draft, set);
   const input = { ...draft, host: draft.host.trim(), port: Number(draft.port) };
-  const saving = useAction(save, {
+  const saving = useAction(useSave('setAuditForwarding', view?.saved ?? null), {
     done: close,
     success: { en: 'Saved.', zh: '已保存。' },
   });
-  const testing = useAction(test, { done: () => setReceived(true) });
-  const start = (action: typeof saving) => {
+  const testing = useAction('testAuditForwarding', { done: () => setReceived(true) });
+  const start = (action: typeof saving | typeof testing) => {
     setReceived(false);
     saving.clear();
     testing.clear();
@@ -115,7 +110,7 @@ export function SyslogForm({ saved, save, test }: Props) {
             <TextAreaField
               label={t({ en: 'Client key (PEM)', zh: '客户端私钥（PEM）' })}
               help={
-                saved?.clientCert
+                view?.clientCert
                   ? t({ en: 'Leave empty to keep the saved client key.', zh: '留空则保留已保存的私钥。' })
                   : undefined
               }

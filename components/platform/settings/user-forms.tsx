@@ -2,30 +2,27 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { SelectField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
-import { roleNames } from '@/lib/core/roles';
 import { passwordHelp } from '@/lib/identity/auth/password-rules';
-import type { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
+import { deckRoles } from '@/lib/identity/auth/saved-user';
+import type { CreateUserInput } from '@/lib/identity/auth/schemas';
 import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 import { ClusterRoleFields } from './cluster-roles';
 
-export type DeckRole = CreateUserInput['role'];
-
-export const deckRoles = { ...roleNames, none: { en: 'Selected clusters only', zh: '仅限指定集群' } };
+type DeckRole = CreateUserInput['role'];
 
 interface AddProps {
   clusters: GrantableCluster[];
-  create: Action<CreateUserInput, void>;
   done: () => void;
 }
 
 interface ChangeProps {
   user: UserRow;
-  update: Action<UpdateUserInput, void>;
   done: () => void;
 }
 
@@ -46,14 +43,14 @@ function RoleField({ value, onChange }: { value: DeckRole; onChange: (role: Deck
   );
 }
 
-export function AddUser({ clusters, create, done }: AddProps) {
+export function AddUser({ clusters, done }: AddProps) {
   const t = useT();
   const [input, setInput] = useState({ username: '', role: 'viewer' as DeckRole, password: '' });
   const [grants, setGrants] = useState<UserRow['clusters']>({});
   const isLimited = input.role === 'none';
   return (
     <ActionForm
-      send={() => create({ ...input, ...(isLimited && { clusters: grants }) })}
+      send={() => send('createUser', { ...input, ...(isLimited && { clusters: grants }) })}
       done={done}
       success={{ en: 'User added.', zh: '已添加用户。' }}
       verb={{ en: 'Add user', zh: '添加用户' }}
@@ -86,12 +83,13 @@ export function AddUser({ clusters, create, done }: AddProps) {
   );
 }
 
-export function ResetPassword({ user, update, done }: ChangeProps) {
+export function ResetPassword({ user, done }: ChangeProps) {
+  const update = useSave('updateUser', user.saved);
   const t = useT();
   const [password, setPassword] = useState('');
   return (
     <ActionForm
-      send={() => update({ id: user.id, password })}
+      send={() => update({ userId: user.id, password })}
       done={done}
       success={{
         en: 'Password changed. The user is signed out, and their API tokens are revoked.',
@@ -117,11 +115,12 @@ export function ResetPassword({ user, update, done }: ChangeProps) {
   );
 }
 
-export function ChangeRole({ user, update, done }: ChangeProps) {
+export function ChangeRole({ user, done }: ChangeProps) {
+  const update = useSave('updateUser', user.saved);
   const [role, setRole] = useState(user.role as DeckRole);
   return (
     <ActionForm
-      send={() => update({ id: user.id, role })}
+      send={() => update({ userId: user.id, role })}
       done={done}
       success={{ en: 'Saved.', zh: '已保存。' }}
     >

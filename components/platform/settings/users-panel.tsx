@@ -3,7 +3,8 @@
 import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { type Action, useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -12,13 +13,9 @@ import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
-import type { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
 import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 import { ClusterRoleList, ClusterRolesForm, SharedAccountWarning } from './cluster-roles';
-import { AddUser, ChangeRole, type DeckRole, deckRoles, ResetPassword } from './user-forms';
-
-type Create = Action<CreateUserInput, void>;
-type Update = Action<UpdateUserInput, void>;
+import { AddUser, ChangeRole, ResetPassword } from './user-forms';
 
 const sources: Record<string, string> = { ldap: 'LDAP', oidc: 'OpenID Connect' };
 
@@ -34,12 +31,9 @@ interface Props {
   ownId: string;
   /** The users who wait for confirmation after a restore. */
   heldIds: string[];
-  create: Create;
-  update: Update;
-  remove: Action<{ id: string }, void>;
 }
 
-export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, remove }: Props) {
+export function UsersPanel({ rows, clusters, ownId, heldIds }: Props) {
   const t = useT();
   const [adding, setAdding] = useState(false);
   const [resetting, setResetting] = useState<UserRow>();
@@ -55,7 +49,7 @@ export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, rem
   const { shown, search, footer } = useShortList(rows, {
     search: {
       label: t({ en: 'Search users', zh: '搜索用户' }),
-      textOf: (row) => `${row.username} ${t(deckRoles[row.role as DeckRole])}`,
+      textOf: (row) => `${row.username} ${t(row.saved.role)}`,
     },
   });
   return (
@@ -79,7 +73,6 @@ export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, rem
             row={row}
             own={row.id === ownId}
             clusters={clusters}
-            update={update}
             isHeld={heldIds.includes(row.id)}
             onRole={() => setChanging(row)}
             onGrant={() => setGranting(row)}
@@ -90,14 +83,14 @@ export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, rem
       </Table>
       {footer}
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add user', zh: '添加用户' })}>
-        <AddUser clusters={clusters} create={create} done={() => setAdding(false)} />
+        <AddUser clusters={clusters} done={() => setAdding(false)} />
       </Dialog>
       <Dialog
         open={changing !== undefined}
         onClose={() => setChanging(undefined)}
         title={t({ en: `Change the role of ${changing?.username}`, zh: `修改 ${changing?.username} 的角色` })}
       >
-        {changing ? <ChangeRole user={changing} update={update} done={() => setChanging(undefined)} /> : null}
+        {changing ? <ChangeRole user={changing} done={() => setChanging(undefined)} /> : null}
       </Dialog>
       <Dialog
         open={granting !== undefined}
@@ -105,12 +98,7 @@ export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, rem
         title={t({ en: `Cluster roles of ${granting?.username}`, zh: `${granting?.username} 的集群角色` })}
       >
         {granting ? (
-          <ClusterRolesForm
-            user={granting}
-            clusters={clusters}
-            update={update}
-            done={() => setGranting(undefined)}
-          />
+          <ClusterRolesForm user={granting} clusters={clusters} done={() => setGranting(undefined)} />
         ) : null}
       </Dialog>
       <Dialog
@@ -118,13 +106,11 @@ export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, rem
         onClose={() => setResetting(undefined)}
         title={t({ en: 'New password', zh: '重设密码' })}
       >
-        {resetting ? (
-          <ResetPassword user={resetting} update={update} done={() => setResetting(undefined)} />
-        ) : null}
+        {resetting ? <ResetPassword user={resetting} done={() => setResetting(undefined)} /> : null}
       </Dialog>
       <RemoveDialog
         row={leaving}
-        remove={remove}
+        remove={({ id }) => send('deleteUser', { userId: id })}
         title={{ en: `Delete ${leaving?.username}?`, zh: `删除用户 ${leaving?.username}？` }}
         action={{ en: 'Delete', zh: '删除' }}
         success={{ en: 'User deleted.', zh: '已删除用户。' }}
@@ -141,11 +127,26 @@ export function UsersPanel({ rows, clusters, ownId, heldIds, create, update, rem
   );
 }
 
+/** Give it a new key when the row changes, because it saves over what the row shows now. */
+function DisableButton({ row }: { row: UserRow }) {
+  const t = useT();
+  const { run, busy, error } = useAction(useSave('updateUser', row.saved), {
+    success: { en: 'Saved.', zh: '已保存。' },
+  });
+  return (
+    <>
+      <Button small busy={busy} onClick={() => run({ userId: row.id, disabled: !row.disabled })}>
+        {row.disabled ? t({ en: 'Enable', zh: '启用' }) : t({ en: 'Disable', zh: '停用' })}
+      </Button>
+      <ErrorNotice error={error} />
+    </>
+  );
+}
+
 interface UserLineProps {
   row: UserRow;
   own: boolean;
   clusters: GrantableCluster[];
-  update: Update;
   isHeld: boolean;
   onRole: () => void;
   onGrant: () => void;
@@ -153,19 +154,17 @@ interface UserLineProps {
   onDelete: () => void;
 }
 
-function UserLine({ row, own, clusters, update, isHeld, onRole, onGrant, onReset, onDelete }: UserLineProps) {
+function UserLine({ row, own, clusters, isHeld, onRole, onGrant, onReset, onDelete }: UserLineProps) {
   const t = useT();
-  const { run, busy, error } = useAction(update, { success: { en: 'Saved.', zh: '已保存。' } });
   const isLocal = row.source === 'local';
   const [tone, state] = states[row.disabled ? 'disabled' : isHeld ? 'held' : 'active'];
   return (
     <tr className="*:align-middle">
       <Td>
         {row.username} {isLocal ? null : <Badge>{sources[row.source]}</Badge>}
-        <ErrorNotice error={error} />
       </Td>
       <Td>
-        {t(deckRoles[row.role as DeckRole])}
+        {t(row.saved.role)}
         <ClusterRoleList user={row} clusters={clusters} />
       </Td>
       <Td>
@@ -190,9 +189,7 @@ function UserLine({ row, own, clusters, update, isHeld, onRole, onGrant, onReset
           ) : null}
           {own ? null : (
             <>
-              <Button small busy={busy} onClick={() => run({ id: row.id, disabled: !row.disabled })}>
-                {row.disabled ? t({ en: 'Enable', zh: '启用' }) : t({ en: 'Disable', zh: '停用' })}
-              </Button>
+              <DisableButton key={JSON.stringify(row.saved)} row={row} />
               <Button small kind="danger" onClick={onDelete}>
                 {t({ en: 'Delete…', zh: '删除…' })}
               </Button>

@@ -11,6 +11,8 @@ test.each([
   ['expired long ago', -100, -10, -10, []],
   ['has three weeks left', -69, 0, 21, []],
   ['is no longer used', -89, -40, 1, []],
+  ['lasts a week and was just created', 0, 0, 7, []],
+  ['lasts a week and has two days left', -5, 0, 2, ['ci (anna)']],
   ['was made for a short task that is over', -5, -5, 2, []],
 ])('a token that %s', (_, created, used, expires, subjects) => {
   const times = { createdAt: day(created), lastUsedAt: day(used), expiresAt: day(expires) };

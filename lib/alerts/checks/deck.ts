@@ -1,6 +1,7 @@
 // Deck itself. These alerts belong to no cluster.
 import { formatBytes, formatTime } from '@/lib/core/format/units';
 import type { JobState } from '@/lib/core/scheduler/scheduler';
+import { needsRenewal } from '@/lib/identity/tokens/expiry';
 import { type Checks, type DeckFacts, type Observed, standard } from './check';
 
 /** A job that has not succeeded since a restart keeps its alert. */
@@ -39,21 +40,16 @@ export function observeChannel({ name, lastError, hasUndelivered }: DeckFacts['c
   };
 }
 
-const DAY_MS = 86_400_000;
-/** A monthly script counts as in use. */
-const TOKEN_DAYS = { before: 14, after: 7, inUse: 35 };
-
 function observeTokens({ tokens, now }: DeckFacts): Observed[] {
-  return tokens.flatMap(({ name, owner, createdAt, expiresAt, lastUsedAt }): Observed[] => {
-    const left = (+expiresAt - now) / DAY_MS;
-    const isInUse = now - +lastUsedAt < Math.min(TOKEN_DAYS.inUse * DAY_MS, (+expiresAt - +createdAt) / 2);
-    if (!isInUse || left > TOKEN_DAYS.before || left < -TOKEN_DAYS.after) return [];
-    const message = {
-      en: `${owner}’s API token “${name}” was used recently, and is valid only until ${formatTime(expiresAt, 'en')}.`,
-      zh: `${owner} 的 API 令牌“${name}”最近仍在使用，其有效期截至 ${formatTime(expiresAt, 'zh')}。`,
-    };
-    return [{ subject: `${name} (${owner})`, state: 'bad', message, seen: '' }];
-  });
+  return tokens
+    .filter((token) => needsRenewal(token, now))
+    .map(({ name, owner, expiresAt }): Observed => {
+      const message = {
+        en: `${owner}’s API token “${name}” was used recently, and is valid only until ${formatTime(expiresAt, 'en')}.`,
+        zh: `${owner} 的 API 令牌“${name}”最近仍在使用，其有效期截至 ${formatTime(expiresAt, 'zh')}。`,
+      };
+      return { subject: `${name} (${owner})`, state: 'bad', message, seen: '' };
+    });
 }
 
 const LEAST_FREE_BYTES = 512 * 1024 ** 2;
@@ -131,8 +127,8 @@ export const deckChecks = {
   'token-expiring': {
     name: { en: 'API token expiring', zh: 'API 令牌即将过期' },
     explanation: {
-      en: 'An API token that is in use expires within 14 days. The alert ends when the token is revoked or no longer used, and at the latest a week after it has expired.',
-      zh: '仍在使用的 API 令牌将在 14 天内过期。该令牌被吊销或不再使用后告警结束，最迟在其过期一周后结束。',
+      en: 'An API token that is in use expires within 14 days, and has passed half of its lifetime. The alert ends when the token is revoked or no longer used, and at the latest a week after it has expired.',
+      zh: '仍在使用的 API 令牌将在 14 天内过期，且有效期已过半。该令牌被吊销或不再使用后告警结束，最迟在其过期一周后结束。',
     },
     remedy: {
       en: 'Ask the token’s owner to create a new token, give it to the scripts, and then revoke the old one.',

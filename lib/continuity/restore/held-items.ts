@@ -4,6 +4,7 @@ import { openStates, partiesOf } from '@/lib/change-control/store';
 import { requestPath } from '@/lib/change-control/words';
 import { actorName } from '@/lib/core/format/actor-name';
 import { joinTexts, type Locale, type Text } from '@/lib/core/text';
+import { type SavedUser, savedUser, withGrants } from '@/lib/identity/auth/saved-user';
 import { providerNames } from '@/lib/identity/sign-in/providers';
 import type { ProviderId } from '@/lib/identity/sign-in/schemas';
 import { db } from '@/lib/platform/db/client';
@@ -27,6 +28,8 @@ export interface HeldItem {
   isScheduled?: boolean;
   /** The page on which to inspect or change it. */
   path?: string;
+  /** What disabling a user replaces. */
+  saved?: SavedUser;
 }
 
 const cluster = { select: { id: true, name: true } } as const;
@@ -34,10 +37,11 @@ const cluster = { select: { id: true, name: true } } as const;
 async function users(): Promise<HeldItem[]> {
   const rows = await db().user.findMany({
     where: { disabledAt: null },
-    include: { grants: { include: { cluster }, orderBy: { cluster: { name: 'asc' } } } },
+    include: withGrants,
     orderBy: { username: 'asc' },
   });
-  return rows.map(({ id, name, role, source, grants }) => {
+  return rows.map((row) => {
+    const { id, name, role, source, grants } = row;
     const provider = providerNames[source as ProviderId];
     const roles = (locale: Locale): string =>
       [
@@ -51,6 +55,7 @@ async function users(): Promise<HeldItem[]> {
       title: { en: `User ${name}`, zh: `用户 ${name}` },
       detail: { en: roles('en'), zh: roles('zh') },
       path: '/settings/users',
+      saved: savedUser(row),
     };
   });
 }

@@ -4,7 +4,7 @@ import { type PublicError, publicError } from '@/lib/core/http/http';
 import { db } from '@/lib/platform/db/client';
 import type { Announcement } from '@/lib/platform/db/generated/client';
 import { attemptOf } from './create';
-import { reportChannels, scheduleOf } from './schedule';
+import { reportChannels, savedSchedule, scheduleOf } from './schedule';
 import type { Delivery, Report, ReportChannel, ReportRow, ReportSettings } from './types';
 import { changeCounts } from './words';
 
@@ -13,6 +13,8 @@ const PAGE_SIZE = 10;
 export interface ReportsView {
   clusterId: string;
   schedule?: { settings: ReportSettings; dueAt: number };
+  /** What a save of the schedule replaces. */
+  saved: object | null;
   channels: ReportChannel[];
   /** The reader is limited to some clusters. They get only the chosen channels, and no names. */
   hidesChannels: boolean;
@@ -48,14 +50,16 @@ export async function reportsView(clusterId: string, access: Access, page = 0): 
   const ids = reports.flatMap(({ recipients }) => recipients.flatMap((each) => each.announcementId ?? []));
   const messages = await db().announcement.findMany({ where: { id: { in: ids } }, omit: { content: true } });
   const chosen = schedule?.settings.channelIds ?? [];
-  const channels = await reportChannels(db(), clusterId, chosen);
+  const all = await reportChannels(db(), clusterId, chosen);
   const hidesChannels = !can(access, 'viewer');
+  const channels = hidesChannels
+    ? all.filter(({ id }) => chosen.includes(id)).map((each) => ({ ...each, name: '' }))
+    : all;
   return {
     clusterId,
     schedule,
-    channels: hidesChannels
-      ? channels.filter(({ id }) => chosen.includes(id)).map((each) => ({ ...each, name: '' }))
-      : channels,
+    saved: savedSchedule(schedule?.settings, channels),
+    channels,
     hidesChannels,
     isCreating: running !== undefined,
     error: failure && publicError(failure.error),

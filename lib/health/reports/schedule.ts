@@ -63,6 +63,16 @@ export async function reportChannels(
   return [...existing, ...removed.map((id): ReportChannel => ({ id, name: '', obstacle: 'removed' }))];
 }
 
+/** Returns what a save replaces. A channel whose name is unknown or hidden appears as its id. */
+export function savedSchedule(
+  settings: ReportSettings | undefined,
+  channels: ReportChannel[],
+): object | null {
+  if (!settings) return null;
+  const { channelIds, ...rest } = settings;
+  return { ...rest, channels: channelIds.map((id) => channels.find((each) => each.id === id)?.name || id) };
+}
+
 function timingProblem({ cron, timeZone }: ScheduleInput): Text | undefined {
   const problem = zoneProblem(timeZone) ?? (cron ? cronProblem(cron) : undefined);
   if (problem || !cron || /^\d+\s/.test(cron)) return problem;
@@ -117,7 +127,13 @@ export async function saveReportSchedule(
     await writeAudit(tx, actor, {
       ...about('cluster', clusterId, cluster.name),
       action: 'health-report.schedule',
-      details: { cron, language, timeZone: settings.timeZone, channels: channels.map(({ name }) => name) },
+      change: {
+        before: savedSchedule(
+          before?.settings,
+          await reportChannels(tx, clusterId, before?.settings.channelIds),
+        ),
+        after: savedSchedule(settings, channels),
+      },
     });
   });
 }

@@ -138,9 +138,16 @@ export function bundleOf(clusterId: string, actor: Actor): BundleView | null {
 }
 
 /** Deletes the user's bundle, and stops collecting it. */
-export function discardBundle({ clusterId, bundleId }: BundleKey, actor: Actor): void {
+export async function discardBundle({ clusterId, bundleId }: BundleKey, actor: Actor): Promise<void> {
   const key = keyOf(clusterId, actor);
-  if (current(key)?.view.id === bundleId) drop(key);
+  const bundle = current(key);
+  if (bundle?.view.id !== bundleId) return;
+  drop(key);
+  await writeAudit(db(), actor, {
+    action: 'support-bundle.delete',
+    ...about('cluster', clusterId, bundle.clusterName),
+    details: { bundle: bundleId },
+  });
 }
 
 const gone = () =>

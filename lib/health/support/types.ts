@@ -43,12 +43,6 @@ export interface BundleView {
   failure?: Text;
 }
 
-export interface SupportView {
-  bundle: BundleView | null;
-  /** Newest first. */
-  traces: { id: string; alias: string; at: number }[];
-}
-
 export interface TextPage {
   text: string;
   pages: number;

@@ -4,6 +4,7 @@ import { type Access, accessFrom, can, NO_ROLE, roleOn } from '@/lib/core/access
 import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
+import { savedUser, withGrants } from './saved-user';
 import { endStreamsOf } from './streams';
 
 /** Returns a user's access, or undefined if the user is deleted or disabled. */
@@ -32,31 +33,31 @@ export async function refuseLastAdministrator(tx: Tx, id: string): Promise<void>
  * skipped. Returns whether anything changed. Throws USER-LAST-ADMIN.
  */
 export async function storeAccess(tx: Tx, userId: string, access: Access, actor: Actor): Promise<boolean> {
-  const user = await tx.user.findUniqueOrThrow({ where: { id: userId }, include: { grants: true } });
+  const user = await tx.user.findUniqueOrThrow({ where: { id: userId }, include: withGrants });
   const clusters = await tx.cluster.findMany({
     where: { id: { in: Object.keys(access.clusters) } },
-    select: { id: true, name: true },
+    select: { id: true },
     orderBy: { name: 'asc' },
   });
   const role = access.deck ?? NO_ROLE;
   const grants = clusters.map(({ id }) => ({ userId, clusterId: id, role: access.clusters[id] ?? NO_ROLE }));
   if (role === user.role && isDeepStrictEqual(accessFrom(grants), accessFrom(user.grants))) return false;
   if (user.role === 'administrator' && role !== 'administrator') await refuseLastAdministrator(tx, userId);
-  await tx.user.update({ where: { id: userId }, data: { role } });
   await tx.clusterGrant.deleteMany({ where: { userId } });
   await tx.clusterGrant.createMany({ data: grants });
+  const after = await tx.user.update({ where: { id: userId }, data: { role }, include: withGrants });
   const before = accessFrom([{ role: user.role }, ...user.grants]);
   const isRaised = (clusterId?: string) => {
     const now = roleOn(access, clusterId);
     return now !== undefined && !can(before, now, clusterId);
   };
-  const details = {
-    role,
-    clusters: clusters.map(({ id, name }) => `${name}: ${access.clusters[id]}`),
-    // Second approval reads this.
-    promoted: isRaised() || clusters.some(({ id }) => isRaised(id)),
-  };
-  await writeAudit(tx, actor, { action: 'user.update', ...about('user', userId, user.name), details });
+  await writeAudit(tx, actor, {
+    action: 'user.update',
+    ...about('user', userId, user.name),
+    // Second approval reads `promoted`.
+    details: { role, promoted: isRaised() || clusters.some(({ id }) => isRaised(id)) },
+    change: { before: savedUser(user), after: savedUser(after) },
+  });
   return true;
 }
 

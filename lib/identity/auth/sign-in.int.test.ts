@@ -70,6 +70,8 @@ test('an unknown username and a wrong password return the same error, and both a
     'nobody session.sign-in',
     'otto session.sign-in',
   ]);
+  for (const { details } of noted)
+    expect(details).toMatchObject({ reason: { en: 'Incorrect user name or password.' } });
 });
 
 /** Signs in, so that the following requests use this account's session. */

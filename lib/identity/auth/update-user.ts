@@ -7,6 +7,7 @@ import { releaseUser } from '@/lib/platform/settings/restore-hold';
 import { authContext } from './auth';
 import { accessChanged, refuseLastAdministrator, storeAccess } from './grants';
 import { revokeTokens } from './revoke-tokens';
+import { type SavedUser, savedUser, withGrants } from './saved-user';
 import { UpdateUserInput } from './schemas';
 import { endStreamsOf } from './streams';
 import { forgetTries, triesOf } from './throttle';
@@ -42,6 +43,7 @@ export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<vo
     requireWithinToken(actor, { role, password, disabled }, user);
     if (user.source !== 'local' && (role || clusters || hash)) throw managedElsewhere();
     if (disabled && user.role === 'administrator') await refuseLastAdministrator(tx, id);
+    const wasDisabled = user.disabledAt !== null;
     if (disabled !== undefined)
       await tx.user.update({ where: { id }, data: { disabledAt: disabled ? new Date() : null } });
     if (hash) {
@@ -52,12 +54,15 @@ export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<vo
       });
       await revokeTokens(tx, { ownerId: id }, actor);
     }
-    if (hash || (disabled === false && user.disabledAt)) await releaseUser(tx, id);
+    if (hash || (disabled === false && wasDisabled)) await releaseUser(tx, id);
     if (hash || disabled) await tx.session.deleteMany({ where: { userId: id } });
-    if (hash || disabled !== undefined) {
-      const details = { disabled, passwordChanged: Boolean(hash) };
-      await writeAudit(tx, actor, { action: 'user.update', ...about('user', id, user.name), details });
-    }
+    if (hash || disabled !== undefined)
+      await writeAudit(tx, actor, {
+        action: 'user.update',
+        ...about('user', id, user.name),
+        details: { disabled, passwordChanged: Boolean(hash) },
+        change: { before: { disabled: wasDisabled }, after: { disabled: disabled ?? wasDisabled } },
+      });
     const access = {
       deck: asRole(role ?? user.role),
       clusters: clusters ?? accessFrom(user.grants).clusters,
@@ -76,10 +81,14 @@ export async function deleteUser(id: string, actor: Actor): Promise<void> {
       zh: '不能删除自己的账户，请由其他管理员操作。',
     });
   await db().$transaction(async (tx) => {
-    const user = await tx.user.findUniqueOrThrow({ where: { id } });
+    const user = await tx.user.findUniqueOrThrow({ where: { id }, include: withGrants });
     if (user.role === 'administrator') await refuseLastAdministrator(tx, id);
     await tx.user.delete({ where: { id } });
-    await writeAudit(tx, actor, { action: 'user.delete', ...about('user', id, user.name) });
+    await writeAudit(tx, actor, {
+      action: 'user.delete',
+      ...about('user', id, user.name),
+      change: { before: savedUser(user), after: null },
+    });
   });
   await endWorkOf(id, actor);
 }
@@ -94,11 +103,12 @@ export interface UserRow {
   source: string;
   disabled: boolean;
   createdAt: string;
+  saved: SavedUser;
 }
 
 /** Returns all users sorted by name, without secrets. */
 export async function listUsers(): Promise<UserRow[]> {
-  const users = await db().user.findMany({ include: { grants: true }, orderBy: { username: 'asc' } });
+  const users = await db().user.findMany({ include: withGrants, orderBy: { username: 'asc' } });
   return users.map((u) => ({
     id: u.id,
     username: u.displayUsername ?? u.name,
@@ -107,6 +117,7 @@ export async function listUsers(): Promise<UserRow[]> {
     source: u.source,
     disabled: u.disabledAt !== null,
     createdAt: u.createdAt.toISOString(),
+    saved: savedUser(u),
   }));
 }
 

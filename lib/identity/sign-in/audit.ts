@@ -26,6 +26,10 @@ export async function auditRefusal(
   await writeAudit(db(), await visitor(name, user?.id), {
     action: 'session.sign-in',
     outcome: 'refused',
-    details: { method: methodOf(source), code: isAppError(error) ? error.code : undefined, ...details },
+    details: {
+      method: methodOf(source),
+      ...(isAppError(error) && { code: error.code, reason: error.text }),
+      ...details,
+    },
   });
 }

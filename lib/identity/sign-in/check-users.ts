@@ -101,10 +101,11 @@ const jobs = () => singleton('user-check-jobs', () => new Map<ProviderId, Job>()
 const errorOf = ({ code, text, remedy, seen }: PublicError): AppError =>
   new AppError(code, { ...text, remedy, seen });
 
-/** Checks a provider's users now, and records the outcome for the settings page. */
-export async function checkUsers(id: ProviderId): Promise<void> {
-  await checkAndRecord(id);
+/** Checks a provider's users now, and records the outcome for the settings page. Returns the check's failure. */
+export async function checkUsers(id: ProviderId): Promise<PublicError | undefined> {
+  const error = await checkAndRecord(id);
   jobs().get(id)?.runSoon();
+  return error;
 }
 
 /** Checks a provider's users if its interval has passed. Throws the check's failure. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
+import { digestOf } from '@/lib/core/digest';
 import { finding } from '@/lib/core/make-finding';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -10,7 +11,7 @@ import { checkInDirectory } from './ldap/check';
 import { diagnoseLdap } from './ldap/diagnose';
 import { accessFor } from './mapping';
 import { diagnoseOidc } from './oidc/diagnose';
-import { providerNames, providerView, withSecret } from './providers';
+import { type ProviderView, providerNames, providerView, withSecret } from './providers';
 import { clusterChoices } from './queries';
 import type { TestReport } from './report';
 import type {
@@ -100,6 +101,16 @@ async function describe(mappings: Mapping[]): Promise<string[]> {
   });
 }
 
+/** Returns what a save replaces, as a conflict and the audit log show it. */
+export async function savedProvider(
+  view: Pick<ProviderView<Config>, 'enabled' | 'config'> | undefined,
+): Promise<object | null> {
+  if (!view) return null;
+  // Deck fills in `groupIds` by itself.
+  const { groupIds: _, ca, mappings, ...rest } = view.config as Config & { groupIds?: unknown };
+  return { enabled: view.enabled, ...rest, ca: ca && digestOf([ca]), mappings: await describe(mappings) };
+}
+
 /** Saves a provider and applies it to its users. If users would lose access, it returns their names instead, until the input is `confirmed`. */
 export function saveProvider<Id extends ProviderId>(
   id: Id,
@@ -109,7 +120,8 @@ export function saveProvider<Id extends ProviderId>(
   return withLock(id, async () => {
     const { enabled, config } = input;
     const settings = await validSettings(id, input);
-    const before = (await providerView(id))?.config;
+    const stored = await providerView(id);
+    const before = stored?.config;
     const results = await predict(id, enabled, settings, before);
     const losing = results
       .filter(({ user }) => !user.isPaused)
@@ -124,14 +136,13 @@ export function saveProvider<Id extends ProviderId>(
       checkError: Prisma.DbNull,
     };
     const details = {
-      enabled,
-      address: addressOf(config),
+      // Second approval reads this.
       changed: Object.entries(config)
         .filter(([key, value]) => before && !isDeepStrictEqual(Reflect.get(before, key), value))
         .map(([key]) => key),
       passwordChanged: input.secret !== '',
-      groups: await describe(config.mappings),
     };
+    const change = { before: await savedProvider(stored), after: await savedProvider(input) };
     // Users first: after an interruption, none is left with access through settings that are gone.
     for (const result of results) await applyCheck(id, config, result, actor);
     await db().$transaction(async (tx) => {
@@ -140,6 +151,7 @@ export function saveProvider<Id extends ProviderId>(
         action: 'sign-in.save',
         ...about('setting', id, providerNames[id]),
         details,
+        change,
       });
     });
     return { losing: [] };

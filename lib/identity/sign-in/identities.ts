@@ -85,6 +85,7 @@ async function enable(tx: Tx, id: string, name: string, actor: Actor): Promise<v
     action: 'user.update',
     ...about('user', id, name),
     details: { disabled: false },
+    change: { before: { disabled: true }, after: { disabled: false } },
   });
 }
 

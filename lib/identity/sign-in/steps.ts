@@ -5,6 +5,7 @@ import { AppError } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import type { Text } from '@/lib/core/text';
 import { auth } from '@/lib/identity/auth/auth';
+import { auditingRefusal } from '@/lib/platform/audit/denied';
 import { writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
@@ -134,7 +135,10 @@ export async function takeSecondStep(code: string): Promise<void> {
 export async function enrolAtSignIn(input: EnrolInput): Promise<string[]> {
   const user = await waitingUser();
   if (!user || user.isEnrolled) throw signInExpired();
-  const codes = await enrol({ id: user.id }, input, await visitor(user.name, user.id));
+  const actor = await visitor(user.name, user.id);
+  const codes = await auditingRefusal(actor, { action: 'two-factor.enrol' }, () =>
+    enrol({ id: user.id }, input, actor),
+  );
   await endWaiting();
   await beginSession(user, factors.authenticator);
   return codes;

@@ -12,3 +12,5 @@ export const methodNames: Record<ProviderId | 'local', Text> = {
   ldap: { en: 'LDAP or Active Directory', zh: 'LDAP / Active Directory' },
   oidc: { en: 'OpenID Connect', zh: 'OpenID Connect' },
 };
+
+export const savedPolicy = (policy: TwoFactorPolicy): { policy: Text } => ({ policy: policyNames[policy] });

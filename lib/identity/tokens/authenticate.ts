@@ -12,6 +12,7 @@ import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import { databaseFault } from '@/lib/platform/db/write-check';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
+import { expiresSoon } from './expiry';
 import type { TokenState } from './schemas';
 
 /** A script that polls must not cause a write for each request. */
@@ -117,12 +118,6 @@ async function refusal(token: Stored | null, address: string | undefined): Promi
   });
 }
 
-const NOTICE_MS = 14 * 86_400_000;
-
-/** A short-lived token gets its notice only in the second half of its life. */
-const expiresSoon = ({ createdAt, expiresAt }: Stored): boolean =>
-  +expiresAt - Date.now() < Math.min(NOTICE_MS, (+expiresAt - +createdAt) / 2);
-
 /** Returns the actor of a bearer token, with the token's expiry if that is near. Throws AUTH-REQUIRED with the reason. `address` is the client's. */
 export async function authenticate(
   secret: string,
@@ -137,5 +132,5 @@ export async function authenticate(
       .apiToken.updateMany({ where: { id: token.id }, data: { lastUsedAt: new Date() } })
       // Reading must still work while Deck's disk is full.
       .catch((error: unknown) => logger().warn({ err: error }, 'could not record the use of an API token'));
-  return expiresSoon(token) ? { ...actor, nearExpiry: token.expiresAt } : actor;
+  return expiresSoon(token, Date.now()) ? { ...actor, nearExpiry: token.expiresAt } : actor;
 }

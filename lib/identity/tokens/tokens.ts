@@ -11,6 +11,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { heldNow } from '@/lib/platform/settings/restore-hold';
 import { stateOf, withOwner } from './authenticate';
+import { needsRenewal } from './expiry';
 import { CreateTokenInput, type TokenRow } from './schemas';
 
 const DAY_MS = 86_400_000;
@@ -96,6 +97,16 @@ export async function revokeToken({ id }: { id: string }, actor: Actor): Promise
     return token;
   });
   endStreamsOfToken(ownerId, id);
+}
+
+/** Returns the names of a user's tokens that raise “API token expiring”, if the user cannot see that alert. */
+export async function unseenExpiries(ownerId: string, access: Access): Promise<string[]> {
+  if (can(access, 'viewer')) return [];
+  const tokens = await db().apiToken.findMany({
+    where: { ownerId, revokedAt: null },
+    orderBy: { name: 'asc' },
+  });
+  return tokens.filter((token) => needsRenewal(token, Date.now())).map(({ name }) => name);
 }
 
 /** Returns the tokens that a user manages, active ones first, and the clusters that the user can choose for a new one. */

@@ -20,5 +20,5 @@ export async function configurationSettings(): Promise<ConfigurationSettings> {
 
 /** Stores the settings. They apply from the next comparison. */
 export async function saveConfigurationSettings(value: ConfigurationSettings, actor: Actor): Promise<void> {
-  await storeSetting(key, value, actor, value);
+  await storeSetting(key, value, actor, { before: await configurationSettings(), after: value });
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { env } from '@/lib/core/env';
 import { expecting } from '@/lib/core/input/rule';
 import type { Actor } from '@/lib/platform/audit/write';
+import { type ConfigurationSettings, configurationSettings } from './configuration';
 import { storedSetting, storeSetting } from './store';
 
 /** An http(s) URL that ends in a slash and contains nothing a shell could interpret. */
@@ -47,10 +48,27 @@ export async function imageRepository(): Promise<string> {
 
 /** Stores the repository from which hosts pull images. */
 export async function saveImageRepository(repository: string, actor: Actor): Promise<void> {
-  await storeSetting(imagesKey, repository, actor, { repository });
+  await storeSetting(imagesKey, repository, actor, {
+    before: { imageRepository: await imageRepository() },
+    after: { imageRepository: repository },
+  });
 }
 
 /** Stores the address from which hosts download packages. */
 export async function saveDownloadBase(base: string, actor: Actor): Promise<void> {
-  await storeSetting(key, base, actor, { base });
+  await storeSetting(key, base, actor, {
+    before: { downloadBase: await downloadBase() },
+    after: { downloadBase: base },
+  });
 }
+
+export interface GeneralSettings extends ConfigurationSettings {
+  downloadBase: string;
+  imageRepository: string;
+}
+
+export const generalSettings = async (): Promise<GeneralSettings> => ({
+  downloadBase: await downloadBase(),
+  imageRepository: await imageRepository(),
+  ...(await configurationSettings()),
+});

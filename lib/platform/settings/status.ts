@@ -34,6 +34,6 @@ export async function loadStatusSettings(): Promise<StatusSettings> {
 
 /** Stores the settings. They apply from the next poll. */
 export async function saveStatusSettings(value: StatusSettings, actor: Actor): Promise<void> {
-  await storeSetting(key, value, actor, value);
+  await storeSetting(key, value, actor, { before: await loadStatusSettings(), after: value });
   current().value = value;
 }

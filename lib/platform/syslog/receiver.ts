@@ -1,6 +1,7 @@
 import 'server-only';
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
+import { digestOf } from '@/lib/core/digest';
 import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -69,11 +70,24 @@ async function connectionOf({
 const framingOf = async ({ framing }: ReceiverInput): Promise<string> =>
   framing ?? (await storedReceiver())?.framing ?? 'octet-counting';
 
+type Settings = Pick<Stored, 'enabled' | 'host' | 'port' | 'tls' | 'framing' | 'ca' | 'clientCert'>;
+
+/** Certificates are too long to compare by eye, so a digest stands for each. */
+const settingsOf = ({ enabled, host, port, tls, framing, ca, clientCert }: Settings): Settings => ({
+  enabled,
+  host,
+  port,
+  tls,
+  framing,
+  ca: ca && digestOf([ca]),
+  clientCert: clientCert && digestOf([clientCert]),
+});
+
 const audited = ({ host, port }: Connection) => about('setting', 'audit-forwarding', `${host}:${port}`);
 
 /** Saves the settings. Unsent entries stay queued, even if forwarding is off or the server changes. Throws SYSLOG-CERTIFICATE. */
 export async function saveReceiver(input: ReceiverInput, actor: Actor): Promise<void> {
-  const { enabled, tls, sendHistory } = input;
+  const { enabled, sendHistory } = input;
   const framing = await framingOf(input);
   const connection = await connectionOf(input);
   const before = await storedReceiver();
@@ -81,7 +95,11 @@ export async function saveReceiver(input: ReceiverInput, actor: Actor): Promise<
     const entryId = await writeAudit(tx, actor, {
       action: 'audit-forwarding.update',
       ...audited(connection),
-      details: { enabled, tls, sendHistory, framing },
+      details: { sendHistory, keyChanged: Boolean(input.clientKey) },
+      change: {
+        before: before && settingsOf(before),
+        after: settingsOf({ ...connection, enabled, framing }),
+      },
     });
     const { host: address, ...rest } = connection;
     const data = { ...rest, address, enabled, framing, lastError: null, ...(sendHistory && { sentId: 0 }) };
@@ -137,6 +155,7 @@ export async function forwardingView(): Promise<ForwardingView | null> {
     clientCert,
     lastError,
     framing: row.framing === 'line' ? 'line' : 'octet-counting',
+    saved: settingsOf(row),
     backlog: await db().auditEntry.count({ where }),
     oldestAt: oldest?.at.toISOString() ?? null,
     lastSentAt: row.lastSentAt?.toISOString() ?? null,

@@ -21,6 +21,8 @@ export type ReceiverInput = z.infer<typeof ReceiverInput>;
 
 /** The settings without the key, and the state of forwarding. Times are ISO 8601 in UTC. */
 export interface ForwardingView extends Omit<ReceiverInput, 'clientKey' | 'sendHistory'> {
+  /** What a save replaces. */
+  saved: object;
   /** Entries that the server has not read yet. */
   backlog: number;
   oldestAt: string | null;

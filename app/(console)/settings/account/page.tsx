@@ -5,7 +5,6 @@ import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { ownSignIn } from '@/lib/identity/sign-in/queries';
-import { changeOwnPasswordAction } from '../actions';
 
 export const metadata: Metadata = { title: 'My account · 我的账户' };
 
@@ -17,7 +16,7 @@ export default async function AccountPage() {
     <>
       <PageHeader title={t({ en: 'My account', zh: '我的账户' })} />
       {source === 'local' ? (
-        <OwnPasswordPanel change={changeOwnPasswordAction} />
+        <OwnPasswordPanel />
       ) : (
         <Notice>
           {t({

@@ -6,7 +6,6 @@ import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { forwardingView } from '@/lib/platform/syslog/receiver';
-import { saveSyslogAction, testSyslogAction } from './actions';
 
 export const metadata: Metadata = { title: 'Audit forwarding · 审计转发' };
 
@@ -23,7 +22,7 @@ export default async function AuditForwardingPage() {
             label={t(view ? { en: 'Edit…', zh: '编辑…' } : { en: 'Set up…', zh: '设置…' })}
             title={t({ en: 'Syslog server', zh: 'Syslog 服务器' })}
           >
-            <SyslogForm saved={view} save={saveSyslogAction} test={testSyslogAction} />
+            <SyslogForm view={view} />
           </DialogButton>
         }
       />

@@ -5,32 +5,21 @@ import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { configurationSettings } from '@/lib/platform/settings/configuration';
-import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
-import { saveDownloadBaseAction } from '../actions';
-import { saveConfigurationSettingsAction } from '../configuration-actions';
+import { generalSettings } from '@/lib/platform/settings/settings';
 
 export const metadata: Metadata = { title: 'General · 通用' };
 
 export default async function GeneralPage() {
   const user = await pageUser('viewer');
   const mayManage = hasRole(user.role, 'administrator');
-  const [base, images, configuration] = await Promise.all([
-    downloadBase(),
-    imageRepository(),
-    configurationSettings(),
-  ]);
+  const value = await generalSettings();
   const t = await getT();
   return (
     <>
       <PageHeader title={t({ en: 'General', zh: '通用' })} />
       <div className="flex flex-col gap-5">
-        <DownloadPanel base={base} images={images} mayEdit={mayManage} save={saveDownloadBaseAction} />
-        <ConfigurationPanel
-          value={configuration}
-          mayEdit={mayManage}
-          save={saveConfigurationSettingsAction}
-        />
+        <DownloadPanel value={value} mayEdit={mayManage} />
+        <ConfigurationPanel value={value} mayEdit={mayManage} />
       </div>
     </>
   );

@@ -14,7 +14,6 @@ import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { pageUser } from '@/lib/identity/auth/session';
 import { ownState } from '@/lib/monitoring/status/own-state';
 import { keyView } from '@/lib/platform/settings/saved-key';
-import { confirmKeyAction } from './actions';
 
 export const metadata: Metadata = { title: 'Deck’s health · Deck 运行状况' };
 
@@ -29,7 +28,7 @@ export default async function HealthPage() {
       <div className="flex flex-col gap-4">
         <TransportPanel state={ownState()} />
         <JobsPanel jobs={withRemedies(jobStates())} />
-        {key ? <KeyPanel view={key} confirm={confirmKeyAction} /> : null}
+        {key ? <KeyPanel view={key} /> : null}
         {channels.length > 0 ? (
           <Panel title={t({ en: 'Where alerts are sent', zh: '告警发送到' })}>
             <RuleTextsProvider value={ruleTexts}>

@@ -7,11 +7,6 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { hasMetricsToken } from '@/lib/platform/settings/metrics-token';
 import { loadStatusSettings } from '@/lib/platform/settings/status';
-import {
-  createMetricsTokenAction,
-  removeMetricsTokenAction,
-  saveStatusSettingsAction,
-} from '../status-actions';
 
 export const metadata: Metadata = { title: 'Monitoring · 监控' };
 
@@ -23,14 +18,8 @@ export default async function MonitoringPage() {
     <>
       <PageHeader title={t({ en: 'Monitoring', zh: '监控' })} />
       <div className="flex flex-col gap-5">
-        <StatusPanel value={await loadStatusSettings()} mayEdit={mayManage} save={saveStatusSettingsAction} />
-        {mayManage ? (
-          <MetricsPanel
-            enabled={await hasMetricsToken()}
-            create={createMetricsTokenAction}
-            remove={removeMetricsTokenAction}
-          />
-        ) : null}
+        <StatusPanel value={await loadStatusSettings()} mayEdit={mayManage} />
+        {mayManage ? <MetricsPanel enabled={await hasMetricsToken()} /> : null}
       </div>
     </>
   );

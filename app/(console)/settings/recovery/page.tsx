@@ -6,10 +6,6 @@ import { heldItems } from '@/lib/continuity/restore/held-items';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { restoreHold } from '@/lib/platform/settings/restore-hold';
-import { rejectRequestAction } from '../../runs/requests/actions';
-import { updateUserAction } from '../actions';
-import { revokeTokenAction } from '../tokens/actions';
-import { confirmHeldAction } from './actions';
 
 export const metadata: Metadata = { title: 'Review after restore · 恢复后确认' };
 
@@ -27,14 +23,7 @@ export default async function RecoveryPage() {
       />
       {hold ? (
         <div className="flex flex-col gap-4">
-          <HeldPanel
-            restoredAt={hold.restoredAt}
-            items={await heldItems(hold)}
-            confirm={confirmHeldAction}
-            revoke={revokeTokenAction}
-            updateUser={updateUserAction}
-            reject={rejectRequestAction}
-          />
+          <HeldPanel restoredAt={hold.restoredAt} items={await heldItems(hold)} />
           <RestoreReport hold={hold} />
         </div>
       ) : (

@@ -8,7 +8,6 @@ import { pageUser } from '@/lib/identity/auth/session';
 import { providerView } from '@/lib/identity/sign-in/providers';
 import { listSignInUsers } from '@/lib/identity/sign-in/queries';
 import { twoFactorPolicy } from '@/lib/identity/sign-in/two-factor/policy';
-import { checkUsersAction, resetTwoFactorAction, saveTwoFactorPolicyAction } from './actions';
 
 export const metadata: Metadata = { title: 'Sign-in · 登录方式' };
 
@@ -32,11 +31,11 @@ export default async function SignInSettingsPage() {
       />
       <div className="flex flex-col gap-5">
         <div className="grid gap-5 md:grid-cols-2">
-          <ProviderPanel id="ldap" view={ldap} address={ldap?.config.urls} check={checkUsersAction} />
-          <ProviderPanel id="oidc" view={oidc} address={oidc?.config.issuer} check={checkUsersAction} />
+          <ProviderPanel id="ldap" view={ldap} address={ldap?.config.urls} />
+          <ProviderPanel id="oidc" view={oidc} address={oidc?.config.issuer} />
         </div>
-        <PolicyForm value={policy} save={saveTwoFactorPolicyAction} />
-        <SignInUsers rows={users} ownId={user.id} reset={resetTwoFactorAction} />
+        <PolicyForm value={policy} />
+        <SignInUsers rows={users} ownId={user.id} />
       </div>
     </>
   );

@@ -5,7 +5,6 @@ import { highestRole } from '@/lib/core/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { tokenSettings } from '@/lib/identity/tokens/tokens';
-import { createTokenAction, revokeTokenAction } from './actions';
 
 export const metadata: Metadata = { title: 'API tokens · API 令牌' };
 
@@ -21,13 +20,7 @@ export default async function TokensPage() {
           zh: '脚本和 deck 命令可凭令牌以您的身份使用 Deck。令牌的权限不会超过您本人的权限。',
         })}
       />
-      <TokensPanel
-        rows={rows}
-        clusters={clusters}
-        highestRole={highestRole(access)}
-        create={createTokenAction}
-        revoke={revokeTokenAction}
-      />
+      <TokensPanel rows={rows} clusters={clusters} highestRole={highestRole(access)} />
     </>
   );
 }

@@ -4,12 +4,6 @@ import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { ownSignIn } from '@/lib/identity/sign-in/queries';
-import {
-  enrolAuthenticatorAction,
-  offerAuthenticatorAction,
-  renewRecoveryCodesAction,
-  turnOffTwoFactorAction,
-} from './actions';
 
 export const metadata: Metadata = { title: 'Two-factor sign-in · 双重认证' };
 
@@ -25,13 +19,7 @@ export default async function TwoFactorPage() {
           zh: '启用后，登录时还需输入手机上身份验证器显示的验证码。身份验证器无需联网。',
         })}
       />
-      <TwoFactorPanel
-        state={await ownSignIn(user.id)}
-        getOffer={offerAuthenticatorAction}
-        enrol={enrolAuthenticatorAction}
-        renew={renewRecoveryCodesAction}
-        turnOff={turnOffTwoFactorAction}
-      />
+      <TwoFactorPanel state={await ownSignIn(user.id)} />
     </>
   );
 }

@@ -5,7 +5,6 @@ import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { grantableClusters, listUsers } from '@/lib/identity/auth/update-user';
 import { heldNow } from '@/lib/platform/settings/restore-hold';
-import { createUserAction, deleteUserAction, updateUserAction } from '../actions';
 
 export const metadata: Metadata = { title: 'Users and roles · 用户与角色' };
 
@@ -20,9 +19,6 @@ export default async function UsersPage() {
         heldIds={rows.map(({ id }) => id).filter((id) => isHeld('user', id))}
         clusters={await grantableClusters()}
         ownId={user.id}
-        create={createUserAction}
-        update={updateUserAction}
-        remove={deleteUserAction}
       />
     </>
   );

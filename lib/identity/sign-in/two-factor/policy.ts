@@ -6,7 +6,7 @@ import { db } from '@/lib/platform/db/client';
 import { writeSetting } from '@/lib/platform/db/write-setting';
 import { storedSetting } from '@/lib/platform/settings/store';
 import { TwoFactorPolicy } from '../schemas';
-import { policyNames } from '../words';
+import { savedPolicy } from '../words';
 
 const key = 'two-factor';
 
@@ -23,6 +23,7 @@ export const mustUseTwoFactor = async (source: string): Promise<boolean> =>
 
 /** Sets who must use a second factor, and signs out those among them who have none. Throws TWO-FACTOR-SELF if that includes the caller. */
 export async function saveTwoFactorPolicy(value: TwoFactorPolicy, actor: Actor): Promise<void> {
+  const before = await twoFactorPolicy();
   const signedOut = await db().$transaction(async (tx) => {
     const without = await tx.user.findMany({ where: { twoFactor: null }, orderBy: { id: 'asc' } });
     const ids = without.filter(({ source }) => covers(value, source)).map(({ id }) => id);
@@ -33,8 +34,8 @@ export async function saveTwoFactorPolicy(value: TwoFactorPolicy, actor: Actor):
       });
     await writeSetting(tx, key, value, actor.userName);
     await tx.session.deleteMany({ where: { userId: { in: ids } } });
-    const details = { to: policyNames[value] };
-    await writeAudit(tx, actor, { action: 'sign-in.two-factor', ...about('setting', key, key), details });
+    const change = { before: savedPolicy(before), after: savedPolicy(value) };
+    await writeAudit(tx, actor, { action: 'sign-in.two-factor', ...about('setting', key, key), change });
     return ids;
   });
   for (const id of signedOut) endStreamsOf(id);

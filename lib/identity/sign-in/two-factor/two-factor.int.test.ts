@@ -129,6 +129,8 @@ test('requiring two-factor authentication signs out unenrolled users, who must e
     { ticket: foreign.ticket, code },
   ])
     expect(await orCode(enrolAtSignIn(input))).toBe(WRONG);
+  const refusal = { userId: id, action: 'two-factor.enrol', outcome: 'refused' };
+  expect(await db().auditEntry.count({ where: refusal })).toBeGreaterThan(0);
   expect(await sessionsOf(name)).toBe(0);
   const recovery = await enrolAtSignIn({ ticket, code: authenticatorCode(key) });
   expect([recovery.length, await sessionsOf(name)]).toEqual([10, 1]);

@@ -6,13 +6,6 @@ import { hasRole } from '@/lib/core/roles';
 import { isWriteProbeOn } from '@/lib/health/write-probe';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
-import {
-  acceptRiskAction,
-  checkHealthAction,
-  closeDirectoriesAction,
-  setWriteProbeAction,
-  withdrawRiskAction,
-} from './actions';
 import { ClusterCertificates, RejectedClusterLogin } from './cluster-access';
 
 export const metadata: Metadata = { title: 'Health · 健康状况' };
@@ -20,20 +13,13 @@ export const metadata: Metadata = { title: 'Health · 健康状况' };
 export default async function Page({ params }: { params: Promise<{ clusterId: string }> }) {
   const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
-  const actions = {
-    check: checkHealthAction,
-    accept: acceptRiskAction,
-    withdraw: withdrawRiskAction,
-    close: closeDirectoriesAction,
-  };
   return (
     <QueriesProvider>
       <RejectedClusterLogin clusterId={id} userRole={user.role} />
-      <HealthPage clusterId={id} actions={hasRole(user.role, 'operator') ? actions : undefined}>
+      <HealthPage clusterId={id} mayOperate={hasRole(user.role, 'operator')}>
         <WriteProbe
           clusterId={id}
           enabled={await isWriteProbeOn(id)}
-          save={setWriteProbeAction}
           mayChange={hasRole(user.role, 'administrator')}
         />
       </HealthPage>

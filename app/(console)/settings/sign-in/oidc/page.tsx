@@ -4,11 +4,11 @@ import { OidcForm } from '@/components/identity/sign-in/oidc-form';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
+import { savedProvider } from '@/lib/identity/sign-in/configure';
 import { redirectUri } from '@/lib/identity/sign-in/oidc/client';
 import { providerView } from '@/lib/identity/sign-in/providers';
 import { clusterChoices } from '@/lib/identity/sign-in/queries';
 import { methodNames } from '@/lib/identity/sign-in/words';
-import { saveOidcAction, testOidcAction } from '../actions';
 
 export const metadata: Metadata = { title: 'OpenID Connect · 单点登录' };
 
@@ -22,9 +22,8 @@ export default async function OidcPage() {
       <OidcForm
         redirectUri={redirectUri()}
         view={view}
+        saved={await savedProvider(view)}
         clusters={clusters}
-        save={saveOidcAction}
-        test={testOidcAction}
       />
     </>
   );

@@ -5,7 +5,6 @@ import { hasRole } from '@/lib/core/roles';
 import { reportsView } from '@/lib/health/reports/queries';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../../cluster';
-import { createReportAction, saveReportScheduleAction } from './actions';
 
 export const metadata: Metadata = { title: 'Health reports · 健康报告' };
 
@@ -22,8 +21,8 @@ export default async function Page({ params, searchParams }: Props) {
   return (
     <ReportsPage
       view={await reportsView(id, user.access, PageNumber.parse((await searchParams).page))}
-      create={hasRole(user.role, 'operator') ? createReportAction : undefined}
-      save={hasRole(user.role, 'administrator') ? saveReportScheduleAction : undefined}
+      mayCreate={hasRole(user.role, 'operator')}
+      maySchedule={hasRole(user.role, 'administrator')}
     />
   );
 }

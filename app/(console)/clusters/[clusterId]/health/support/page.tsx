@@ -3,7 +3,6 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { SupportPage } from '@/components/health/support/support-page';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../../cluster';
-import { collectBundleAction, discardBundleAction, takeStackTraceAction } from './actions';
 
 export const metadata: Metadata = { title: 'Support bundle · 诊断包' };
 
@@ -18,10 +17,9 @@ export default async function Page({ params, searchParams }: Props) {
   const { node } = await searchParams;
   const aliases = spec.nodes.map(({ alias }) => alias);
   const chosen = aliases.find((alias) => alias === node);
-  const actions = { collect: collectBundleAction, discard: discardBundleAction, trace: takeStackTraceAction };
   return (
     <QueriesProvider>
-      <SupportPage key={chosen} clusterId={id} aliases={aliases} node={chosen} actions={actions} />
+      <SupportPage key={chosen} clusterId={id} aliases={aliases} node={chosen} />
     </QueriesProvider>
   );
 }

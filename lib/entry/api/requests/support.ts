@@ -1,12 +1,10 @@
 import 'server-only';
-import { Readable } from 'node:stream';
 import { z } from 'zod';
-import { bundleOf, bundleZip, discardBundle, startBundle } from '@/lib/health/support/bundles';
-import { BundleInput, BundleKey, TraceInput } from '@/lib/health/support/schemas';
-import { listTraces, takeStackTrace, traceText } from '@/lib/health/support/stack-traces';
-import { existingCluster } from '../existing-cluster';
-import { forward } from '../forward';
-import { type ApiRoute, route } from '../route';
+import { webStream } from '@/lib/core/http/web-stream';
+import { bundleOf, bundlePage, bundleZip, discardBundle, startBundle } from '@/lib/health/support/bundles';
+import { BundleInput, BundleKey, FileQuery, TraceInput, TraceQuery } from '@/lib/health/support/schemas';
+import { listTraces, takeStackTrace, tracePage, traceText } from '@/lib/health/support/stack-traces';
+import { request } from '../request';
 import { EpochMs, Text } from '../schemas';
 
 const Support = z.object({
@@ -24,68 +22,71 @@ const Support = z.object({
 });
 
 const path = '/clusters/{clusterId}/support';
-const write = { tag: 'Health', role: 'operator' } as const;
+const write = { method: 'POST', tag: 'Health', role: 'operator' } as const;
 const read = { ...write, method: 'GET' } as const;
 
-export const supportRoutes: ApiRoute[] = [
-  route({
+export const support = {
+  getSupport: request({
     ...read,
-    id: 'getSupport',
     path,
     summary: 'Get your support bundle and the stored stack traces',
-    response: Support,
-    handle: async ({ params, actor }) => ({
-      bundle: bundleOf(await existingCluster(params), actor),
-      traces: await listTraces(params.clusterId),
+    output: Support,
+    run: async ({ clusterId }, actor) => ({
+      bundle: bundleOf(clusterId, actor),
+      traces: await listTraces(clusterId),
     }),
+    forApi: (view) => view,
   }),
-  forward({
+  collectSupportBundle: request({
     ...write,
-    id: 'collectSupportBundle',
     path: `${path}/bundles`,
     summary: 'Start collecting a support bundle in place of your earlier one',
     description:
       'Poll `getSupport` while `bundle.state` is `collecting`. `range` has the last minutes, or two times in ms since 1970.',
     exempt: 'reads',
-    actions: ['collectBundleAction'],
     input: BundleInput,
     run: startBundle,
   }),
-  route({
+  downloadSupportBundle: request({
     ...read,
-    id: 'downloadSupportBundle',
     path: `${path}/bundles/{bundleId}`,
     summary: 'Download your support bundle',
     download: 'application/zip',
-    response: z.instanceof(Readable),
-    handle: async ({ params, actor }) => (await bundleZip(params, actor)).body,
+    async run(key, actor) {
+      const { name, body } = await bundleZip(key, actor);
+      return new Response(webStream(body), {
+        headers: {
+          'Content-Type': 'application/zip',
+          'Content-Disposition': `attachment; filename="${name}"`,
+        },
+      });
+    },
   }),
-  forward({
+  getBundlePage: request({ method: 'GET', role: 'operator', input: FileQuery, run: bundlePage }),
+  deleteSupportBundle: request({
     ...write,
-    id: 'deleteSupportBundle',
     path: `${path}/bundles/{bundleId}/delete`,
     summary: 'Delete your support bundle',
     exempt: 'deck-only',
-    actions: ['discardBundleAction'],
+    audit: 'support-bundle.delete',
     input: BundleKey,
     run: discardBundle,
   }),
-  forward({
+  takeStackTrace: request({
     ...write,
-    id: 'takeStackTrace',
     path: `${path}/traces`,
     summary: 'Pause a node’s process and store the stacks of its threads',
     exempt: 'checks-itself',
-    actions: ['takeStackTraceAction'],
+    audit: 'stack-trace.take',
     input: TraceInput,
     run: takeStackTrace,
   }),
-  route({
+  getStackTrace: request({
     ...read,
-    id: 'getStackTrace',
     path: `${path}/traces/{traceId}`,
     summary: 'Get a stack trace',
-    response: z.object({ text: z.string(), incomplete: Text.optional() }),
-    handle: ({ params }) => traceText(params.clusterId, params.traceId),
+    output: z.object({ text: z.string(), incomplete: Text.optional() }),
+    run: ({ clusterId, traceId }) => traceText(clusterId, traceId),
   }),
-];
+  getTracePage: request({ method: 'GET', role: 'operator', input: TraceQuery, run: tracePage }),
+};

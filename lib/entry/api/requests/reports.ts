@@ -1,20 +1,19 @@
 import 'server-only';
 import { z } from 'zod';
-import { OfCluster } from '@/lib/cluster/records/schemas';
 import { notVisible } from '@/lib/core/access';
+import { versionOf } from '@/lib/core/versions';
 import { createReport } from '@/lib/health/reports/create';
 import { reportById, reportsView } from '@/lib/health/reports/queries';
 import { ScheduleInput, saveReportSchedule } from '@/lib/health/reports/schedule';
-import { existingCluster } from '../existing-cluster';
-import { forward } from '../forward';
-import { type ApiRoute, route } from '../route';
-import { EpochMs, Problem, Text } from '../schemas';
+import { request } from '../request';
+import { EpochMs, Problem, Text, Version } from '../schemas';
 import { Health, publishedHealth } from './health';
 
 const Reports = z.object({
   isCreating: z.boolean(),
   error: Problem.optional().describe('Why the last attempt stored no report.'),
   schedule: z.object({ settings: ScheduleInput.omit({ clusterId: true }), dueAt: EpochMs }).optional(),
+  version: Version,
   channels: z
     .array(z.object({ id: z.string(), name: z.string(), obstacle: z.string().optional() }))
     .describe(
@@ -36,51 +35,50 @@ const Reports = z.object({
 const path = '/clusters/{clusterId}/health/reports';
 const read = { method: 'GET', tag: 'Health', role: 'viewer' } as const;
 
-export const reportRoutes: ApiRoute[] = [
-  route({
+export const reports = {
+  getHealthReports: request({
     ...read,
-    id: 'getHealthReports',
     path,
     summary: 'Get a cluster’s report schedule and its reports, newest first',
-    query: z.object({ page: z.coerce.number().int().min(0).max(1000).default(0) }),
-    response: Reports,
-    handle: async ({ params, query, actor }) =>
-      reportsView(await existingCluster(params), actor.access, query.page),
+    input: z.object({ page: z.coerce.number().int().min(0).max(1000).default(0) }),
+    output: Reports,
+    async run({ clusterId, page }, { access }) {
+      const view = await reportsView(clusterId, access, page);
+      return { ...view, version: versionOf(view.saved) };
+    },
   }),
-  route({
+  getHealthReport: request({
     ...read,
-    id: 'getHealthReport',
     path: `${path}/{reportId}`,
     summary: 'Get a health report',
-    response: Health.omit({ checking: true }).extend({ at: EpochMs }),
-    async handle({ params }) {
-      const report = await reportById(params.clusterId, params.reportId);
+    output: Health.omit({ checking: true }).extend({ at: EpochMs }),
+    async run({ clusterId, reportId }) {
+      const report = await reportById(clusterId, reportId);
       if (!report) throw notVisible();
       return { ...publishedHealth({ ...report.health, checking: false }), at: report.health.at };
     },
   }),
-  forward({
-    id: 'createHealthReport',
-    path: path,
+  createHealthReport: request({
+    method: 'POST',
+    path,
     summary: 'Start a health report',
     description: 'The checks can take minutes. Poll the reports until `isCreating` is false.',
     tag: read.tag,
     role: 'operator',
     exempt: 'reads',
-    actions: ['createReportAction'],
-    input: OfCluster,
     run: ({ clusterId }, actor) => void createReport(clusterId, actor),
   }),
-  forward({
-    id: 'setHealthReportSchedule',
+  setHealthReportSchedule: request({
+    method: 'POST',
     path: `${path}/schedule`,
     summary: 'Replace the schedule and recipients of health reports',
     description: 'An empty `cron` means reports on demand only.',
     tag: read.tag,
     role: 'administrator',
     exempt: 'deck-only',
-    actions: ['saveReportScheduleAction'],
+    audit: 'health-report.schedule',
     input: ScheduleInput,
-    run: saveReportSchedule,
+    replaces: async ({ clusterId }, { access }) => (await reportsView(clusterId, access)).saved,
+    run: (input, actor) => saveReportSchedule(input, actor),
   }),
-];
+};

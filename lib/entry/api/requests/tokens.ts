@@ -1,20 +1,25 @@
 import 'server-only';
 import { z } from 'zod';
+import { notVisible } from '@/lib/core/access';
 import { roles } from '@/lib/core/roles';
+import { CreateTokenInput } from '@/lib/identity/tokens/schemas';
+import { createToken, revokeToken } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Time } from '../schemas';
 
-export const tokenRoutes: ApiRoute[] = [
-  route({
-    id: 'getToken',
+// These have no path, because a token that could create another would outlive its own revocation.
+const write = { method: 'POST', role: 'viewer', on: 'any', exempt: 'deck-only', refreshes: true } as const;
+
+export const tokens = {
+  getToken: request({
     method: 'GET',
     path: '/token',
     tag: 'Token',
     summary: 'Get the current token and its permissions',
     role: 'viewer',
     on: 'any',
-    response: z.object({
+    output: z.object({
       name: z.string(),
       owner: z.string(),
       expiresAt: Time,
@@ -26,7 +31,8 @@ export const tokenRoutes: ApiRoute[] = [
         .record(z.string(), z.enum(roles))
         .describe('The roles that the token has on individual clusters, keyed by cluster id.'),
     }),
-    async handle({ actor: { token, access } }) {
+    async run(_, { token, access }) {
+      if (!token) throw notVisible();
       const { expiresAt, tokenOwner } = await db().apiToken.findUniqueOrThrow({
         where: { id: token.id },
         select: { expiresAt: true, tokenOwner: { select: { name: true } } },
@@ -40,4 +46,11 @@ export const tokenRoutes: ApiRoute[] = [
       };
     },
   }),
-];
+  createToken: request({ ...write, audit: 'api-token.create', input: CreateTokenInput, run: createToken }),
+  revokeToken: request({
+    ...write,
+    audit: 'api-token.revoke',
+    input: z.object({ tokenId: z.string().max(100) }),
+    run: ({ tokenId }, actor) => revokeToken({ id: tokenId }, actor),
+  }),
+};

@@ -1,15 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
-import { OfCluster } from '@/lib/cluster/records/schemas';
+import { verdictsFor } from '@/lib/health/health';
 import { closeDirectories } from '@/lib/health/open-directories';
 import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks';
 import { areas, type HealthView, levels, verdicts } from '@/lib/health/types';
 import { healthView } from '@/lib/health/view';
 import { isWriteProbeOn, setWriteProbe, WriteProbeInput } from '@/lib/health/write-probe';
 import { Answers, publishedAnswers } from '../answers';
-import { existingCluster } from '../existing-cluster';
-import { forward } from '../forward';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Text, Time } from '../schemas';
 
 export const Nature = z.enum(['broken', 'risk', 'past']).describe('Broken now, a risk, or an earlier event.');
@@ -84,82 +82,79 @@ const currentHealth = (view: HealthView): z.infer<typeof CurrentHealth> => ({
   answers: publishedAnswers(view.answers, view.clusterName),
 });
 
-const write = { tag: 'Health', role: 'operator', exempt: 'deck-only' } as const;
+const write = { method: 'POST', tag: 'Health', role: 'operator', exempt: 'deck-only' } as const;
 
-export const healthRoutes: ApiRoute[] = [
-  route({
-    id: 'getHealth',
+export const health = {
+  getHealth: request({
     method: 'GET',
     path: '/clusters/{clusterId}/health',
     tag: 'Clusters',
     summary: 'Get a cluster’s health verdict and problems',
     role: 'viewer',
-    response: CurrentHealth,
-    handle: async ({ params, actor }) => currentHealth(await healthView(params.clusterId, actor.access)),
+    output: CurrentHealth,
+    run: ({ clusterId }, { access }) => healthView(clusterId, access),
+    forApi: currentHealth,
   }),
-  route({
-    id: 'checkHealth',
-    actions: ['checkHealthAction'],
+  listVerdicts: request({
+    method: 'GET',
+    role: 'viewer',
+    on: 'any',
+    input: z.object({ only: z.string().max(60).optional() }),
+    run: ({ only }, { access }) => verdictsFor(access, only),
+  }),
+  checkHealth: request({
     method: 'POST',
     path: '/clusters/{clusterId}/health/check',
     tag: 'Clusters',
     summary: 'Start all health checks of a cluster',
     role: 'operator',
     exempt: 'reads',
-    response: CurrentHealth,
-    handle: async ({ params, actor }) =>
-      currentHealth(await healthView(params.clusterId, actor.access, 'all')),
+    output: CurrentHealth,
+    run: async ({ clusterId }, { access }) => currentHealth(await healthView(clusterId, access, 'all')),
   }),
-  forward({
+  acceptRisk: request({
     ...write,
-    id: 'acceptRisk',
     path: '/clusters/{clusterId}/health/risks',
     summary: 'Leave a problem out of the verdict until a date',
     description: 'Take `key`, `level` and `subjects` from the entry in the cluster’s health.',
-    actions: ['acceptRiskAction'],
+    audit: 'risk.accept',
     input: RiskInput,
     run: acceptRisk,
   }),
-  forward({
+  withdrawRisk: request({
     ...write,
-    id: 'withdrawRisk',
     path: '/clusters/{clusterId}/health/risks/withdraw',
     summary: 'Count a problem in the verdict again',
-    actions: ['withdrawRiskAction'],
+    audit: 'risk.withdraw',
     input: RiskKey,
     run: withdrawRisk,
   }),
-  route({
-    id: 'getWriteProbe',
+  getWriteProbe: request({
     method: 'GET',
     path: '/clusters/{clusterId}/health/write-probe',
     tag: 'Health',
     summary: 'Get whether the write probe is on',
     role: 'viewer',
-    response: z.object({ enabled: z.boolean() }),
-    async handle({ params }) {
-      await existingCluster(params);
-      return { enabled: await isWriteProbeOn(params.clusterId) };
-    },
+    output: z.object({ enabled: z.boolean() }),
+    run: async ({ clusterId }) => ({ enabled: await isWriteProbeOn(clusterId) }),
   }),
-  forward({
-    id: 'setWriteProbe',
+  setWriteProbe: request({
+    method: 'POST',
     path: '/clusters/{clusterId}/health/write-probe',
     tag: 'Health',
     summary: 'Turn the write probe on or off',
     role: 'administrator',
-    actions: ['setWriteProbeAction'],
+    audit: 'cluster.write-probe',
     input: WriteProbeInput,
     run: setWriteProbe,
   }),
-  forward({
-    id: 'closeDirectories',
+  closeDirectories: request({
+    method: 'POST',
     path: '/clusters/{clusterId}/health/close-directories',
     tag: 'Health',
     summary: 'Close the cluster’s directories to other Linux users',
     role: 'operator',
-    actions: ['closeDirectoriesAction'],
-    input: OfCluster,
+    audit: 'cluster.close-directories',
     run: closeDirectories,
   }),
-];
+};

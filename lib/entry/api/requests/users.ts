@@ -1,15 +1,22 @@
 import 'server-only';
 import { z } from 'zod';
 import { roles } from '@/lib/core/roles';
+import { versionOf } from '@/lib/core/versions';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
-import { deleteUser, grantableClusters, listUsers, updateUser } from '@/lib/identity/auth/update-user';
+import {
+  deleteUser,
+  grantableClusters,
+  listUsers,
+  type UserRow,
+  updateUser,
+} from '@/lib/identity/auth/update-user';
 import { changesOf } from '../changes';
 import { byId } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';
 import { invalidField } from '../parse';
-import { type ApiRoute, command, route } from '../route';
-import { named, Time } from '../schemas';
+import { request } from '../request';
+import { named, Time, Version } from '../schemas';
 
 const User = named(
   'User',
@@ -21,6 +28,7 @@ const User = named(
     source: z.string().describe('local, ldap or oidc. Only the roles of local users are set in Deck.'),
     disabled: z.boolean(),
     createdAt: Time,
+    version: Version,
   }),
 );
 
@@ -34,7 +42,8 @@ const fields = {
 const LIMITS =
   'A token cannot set a password, change its owner, or appoint or enable an administrator of all clusters.';
 
-const userById = async (id: string) => byId(await listUsers(), id);
+const versioned = (row: UserRow) => ({ ...row, version: versionOf(row.saved) });
+const userById = async (id: string) => versioned(byId(await listUsers(), id));
 
 async function requireGrantable(clusters: object = {}): Promise<void> {
   const known = await grantableClusters();
@@ -47,61 +56,58 @@ async function requireGrantable(clusters: object = {}): Promise<void> {
 }
 
 const read = { method: 'GET', tag: 'Users', role: 'administrator' } as const;
-const write = { ...read, method: 'POST', exempt: 'deck-only' } as const;
+const write = { ...read, method: 'POST', exempt: 'deck-only', refreshes: true } as const;
 
-export const userRoutes: ApiRoute[] = [
-  route({
+export const users = {
+  listUsers: request({
     ...read,
-    id: 'listUsers',
     path: '/users',
     summary: 'List users and their roles by name',
-    query: Paging,
-    response: pageOf(User),
-    handle: async ({ query }) => pageList(await listUsers(), query, ({ username }) => username.toLowerCase()),
+    input: Paging,
+    output: pageOf(User),
+    run: async (paging) =>
+      pageList((await listUsers()).map(versioned), paging, ({ username }) => username.toLowerCase()),
   }),
-  route({
+  getUser: request({
     ...read,
-    id: 'getUser',
     path: '/users/{userId}',
     summary: 'Get a user',
-    response: User,
-    handle: ({ params }) => userById(params.userId),
+    output: User,
+    run: ({ userId }) => userById(userId),
   }),
-  route({
+  createUser: request({
     ...write,
-    id: 'createUser',
     path: '/users',
     summary: 'Create a user without a password',
     description: `The user can sign in once an administrator has set a password in the console. ${LIMITS}`,
-    actions: ['createUserAction'],
-    body: CreateUserInput.extend(fields),
-    response: User,
-    async handle({ body, actor }) {
-      await requireGrantable(body.clusters);
-      return userById(await createUser(body, actor));
+    audit: 'user.create',
+    input: CreateUserInput.extend(fields),
+    output: User,
+    async run(input, actor) {
+      await requireGrantable(input.clusters);
+      return userById(await createUser(input, actor));
     },
   }),
-  route({
+  updateUser: request({
     ...write,
-    id: 'updateUser',
     path: '/users/{userId}',
     summary: 'Change a user’s roles, or disable or enable the user',
     description: LIMITS,
-    actions: ['updateUserAction'],
-    body: changesOf(UpdateUserInput.omit({ id: true }).extend(fields)),
-    response: User,
-    async handle({ params: { userId: id }, body, actor }) {
-      await requireGrantable(body.clusters);
-      await updateUser({ ...body, id }, actor);
+    audit: 'user.update',
+    input: changesOf(UpdateUserInput.omit({ id: true }).extend(fields)),
+    output: User,
+    replaces: async ({ userId }) => (await userById(userId)).saved,
+    async run({ userId: id, ...changes }, actor) {
+      await requireGrantable(changes.clusters);
+      await updateUser({ ...changes, id }, actor);
       return userById(id);
     },
   }),
-  command({
+  deleteUser: request({
     ...write,
-    id: 'deleteUser',
     path: '/users/{userId}/delete',
     summary: 'Delete a user with their sessions and tokens',
-    actions: ['deleteUserAction'],
-    handle: ({ params, actor }) => deleteUser(params.userId, actor),
+    audit: 'user.delete',
+    run: ({ userId }, actor) => deleteUser(userId, actor),
   }),
-];
+};
