@@ -127,7 +127,7 @@ test('on a phone, one user requests a restart and another approves it', async ({
   await expect(button(page.getByRole('dialog'), 'Last hour')).toBeVisible();
   await fits(page, 'node');
   await tap(button(page.getByRole('dialog'), 'Restart…'));
-  await page.getByLabel('Message to the approver').fill('It has used up its memory');
+  await page.getByLabel('Note or ticket').fill('It has used up its memory');
   for (const box of await page.getByRole('dialog').getByRole('checkbox').all()) await box.check();
   await tap(button(page, 'Request approval'));
   await expect(button(page, 'Withdraw')).toBeVisible();

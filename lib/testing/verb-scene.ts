@@ -4,6 +4,7 @@ import { afterEach, vi } from 'vitest';
 import type { Text } from '@/lib/core/text';
 import type { ClientCommand, Context } from '@/lib/entry/cli/client/context';
 import { Output } from '@/lib/entry/cli/client/output';
+import { Retries } from '@/lib/entry/cli/client/retries';
 import type { Flags } from '@/lib/entry/cli/usage';
 
 const { isTTY } = process.stderr;
@@ -77,11 +78,17 @@ export async function run(
   };
   const posts: [string, object][] = [];
   const post = async (path: string, body = {}) => {
-    if (!path.endsWith('review'))
-      posts.push([path.replace(/^\/clusters\/c\/(operations\/)?|\/start$/g, ''), body]);
+    posts.push([path.replace(/^\/clusters\/c\/(operations\/)?|\/start$/g, ''), body]);
     return path.endsWith('policies') ? { id: 'new' } : get(path);
   };
-  const api = { get, list: get, post, cluster: async () => ({ id: 'c', name: 'lab' }) };
+  const api = {
+    get,
+    list: get,
+    query: get,
+    post,
+    retries: new Retries(),
+    cluster: async () => ({ id: 'c', name: 'lab' }),
+  };
   const context = { api, flags, out: new Output(false, 'en'), args: ['lab', ...words] };
   const result = await command('lab', context as unknown as Context).catch((error: unknown) => error);
   return { result, posts, printed };

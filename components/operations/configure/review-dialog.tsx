@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { TextField } from '@/components/ui/field';
 import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
 import type { DocumentDiff, MoveOffer } from '@/lib/cluster/revisions/types';
@@ -56,7 +55,8 @@ function Review() {
     <OperationDialog
       kind="configure"
       input={isEdited ? change : undefined}
-      aside={{ note }}
+      note={note}
+      onNote={(typed) => update((before) => ({ ...before, note: typed }))}
       title={
         revertOf === undefined
           ? t({ en: 'Review the change', zh: '预览变更' })
@@ -98,19 +98,6 @@ function Review() {
           </Panel>
           <NewFindings review={review} />
           <RestartPanel review={review} />
-          <TextField
-            label={t({ en: 'Note', zh: '备注' })}
-            placeholder={t({
-              en: 'Optional. Your reason for the change, saved with the revision.',
-              zh: '可选。修改原因，将随修订记录保存。',
-            })}
-            // Enter in a note must not apply the change.
-            onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
-            maxLength={2000}
-            field="note"
-            value={note}
-            onChange={({ target }) => update((before) => ({ ...before, note: target.value }))}
-          />
         </>
       )}
     </OperationDialog>

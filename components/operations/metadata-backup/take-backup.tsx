@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Button } from '@/components/ui/button';
-import { CheckboxField, TextField } from '@/components/ui/field';
+import { CheckboxField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { InputOf } from '@/lib/registry/kinds';
@@ -70,12 +70,10 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
   const offered = useCapabilities().controllers ? modes : serverModes;
   const [mode, setMode] = useState<Mode>('running');
   const [programs, setPrograms] = useState(false);
-  const [note, setNote] = useState('');
   return (
     <OperationDialog
       kind="backup"
       input={{ clusterId, mode, programs, note: '' }}
-      aside={{ note }}
       title={t({ en: 'Take a backup', zh: '创建备份' })}
       verb={{ en: 'Take the backup', zh: '开始备份' }}
       onClose={onClose}
@@ -111,13 +109,6 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
               zh: '除元数据和配置外，也备份程序',
             })}
           </CheckboxField>
-          <TextField
-            field="note"
-            label={t({ en: 'Note', zh: '备注' })}
-            value={note}
-            maxLength={200}
-            onChange={(event) => setNote(event.target.value)}
-          />
         </>
       }
     />

@@ -61,13 +61,13 @@ export default function ChangeDialog(props: Props) {
   const [rehearse, setRehearse] = useState(ha);
   const [start, setStart] = useState(true);
   const [restart, setRestart] = useState<InputOf<'setup'>['restart']>('later');
-  const [note, setNote] = useState(revertOf === undefined ? '' : t(revertNote(revertOf)));
   const [password, setPassword] = useState('');
   return (
     <OperationDialog
       kind="setup"
       input={{ clusterId, hosts, add, remove, settings, ha, rehearse, start, restart, note: '', ...more }}
-      aside={{ note, ...(password && { password }) }}
+      aside={password ? { password } : {}}
+      note={revertOf === undefined ? '' : t(revertNote(revertOf))}
       title={t(props.title ?? { en: 'Change the nodes', zh: '变更节点' })}
       verb={rehearse ? { en: 'Rehearse', zh: '开始演练' } : { en: 'Apply this change', zh: '执行变更' }}
       danger={remove.length > 0 && !addresses}
@@ -90,13 +90,6 @@ export default function ChangeDialog(props: Props) {
               {t({ en: 'Start the new data and compute nodes', zh: '启动新的数据节点和计算节点' })}
             </CheckboxField>
           ) : null}
-          <TextField
-            label={t({ en: 'Note (optional)', zh: '备注（可选）' })}
-            field="note"
-            value={note}
-            maxLength={500}
-            onChange={(e) => setNote(e.target.value)}
-          />
         </>
       }
     >

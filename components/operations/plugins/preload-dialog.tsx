@@ -37,7 +37,8 @@ export function PreloadDialog({ clusterId, name, onClose }: Props) {
   return (
     <OperationDialog
       kind="configure"
-      input={documents.length > 0 ? { clusterId, documents, note: title, restart: 'later' } : undefined}
+      input={documents.length > 0 ? { clusterId, documents, note: '', restart: 'later' } : undefined}
+      note={title}
       title={title}
       verb={{ en: 'Add to preloadModules', zh: '加入 preloadModules' }}
       onClose={onClose}

@@ -17,7 +17,7 @@ import { type FindingControls, givenConsent, noConsent, whyNotYet } from './cons
 import { DryRun } from './dry-run';
 import { ReviewBody } from './review-body';
 import { ReviewFooter } from './review-footer';
-import { checkTerms, noTerms, waitingVerb } from './start-terms';
+import { checkTerms, noTerms, type Terms, waitingVerb } from './start-terms';
 import { useBegin } from './use-begin';
 import { waiveOffer } from './waive-offer';
 
@@ -25,9 +25,12 @@ interface Props<K extends Kind> {
   kind: K;
   /** Absent while a choice is still missing. */
   input: InputOf<K> | undefined;
-  /** Extra input that does not affect the plan, such as a note. It may depend on the review. */
+  /** Extra input that does not affect the plan, such as a password. It may depend on the review. */
   aside?: Partial<InputOf<K>> | ((shown?: ShownOf<K>) => Partial<InputOf<K>>);
   title: ReactNode;
+  /** What the note field holds at first. */
+  note?: string | undefined;
+  onNote?: (note: string) => void;
   /** Label of the submit button; may depend on the review. */
   verb: Text | ((shown?: ShownOf<K>) => Text);
   /** The operation destroys something or leaves nodes stopped. A review that finds a loss of data implies it. */
@@ -86,7 +89,11 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const t = useT();
   const [found, setFound] = useState<ControlledReview>();
   const [consent, setConsent] = useState(noConsent);
-  const [terms, setTerms] = useState(noTerms);
+  const [terms, setTerms] = useState({ ...noTerms, note: props.note ?? '' });
+  const onTerms = (next: Terms): void => {
+    setTerms(next);
+    props.onNote?.(next.note);
+  };
   const zone = useZone();
   const checking = useAction('reviewOperation', {
     done: (review) => setFound(withoutEvidence(review, props.shownRules)),
@@ -169,7 +176,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
           onClose={onClose}
           error={error}
           asking={asking}
-          timing={asking && verdict && { control: seen.control, terms, verdict, onChange: setTerms }}
+          timing={asking && verdict && { control: seen.control, terms, verdict, onChange: onTerms }}
         >
           <Button
             type="submit"

@@ -4,6 +4,7 @@ import { type ComponentProps, type ReactNode, useEffect, useRef, useSyncExternal
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { Confirmation } from './consent-fields';
 import { HazardReminder } from './hazard-reminder';
+import { NoteField } from './note-field';
 import { ChooseTime, StartFields } from './start-fields';
 
 interface Props extends ComponentProps<typeof DialogFooter> {
@@ -19,7 +20,7 @@ function onResize(changed: () => void): () => void {
   return () => window.removeEventListener('resize', changed);
 }
 
-/** When the run starts, then the confirmation and the buttons, which stay in sight while the review scrolls. */
+/** Why and when the run starts, then the confirmation and the buttons, which stay in sight while the review scrolls. */
 export function ReviewFooter({ asking, timing, ...footer }: Props): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -38,6 +39,13 @@ export function ReviewFooter({ asking, timing, ...footer }: Props): ReactNode {
   const isPinned = useSyncExternalStore(onResize, isTall, () => true);
   return (
     <>
+      {timing ? (
+        <NoteField
+          value={timing.terms.note}
+          onChange={(note) => timing.onChange({ ...timing.terms, note })}
+          needsApproval={timing.control.approval}
+        />
+      ) : null}
       {timing && !isPinned ? <StartFields {...timing} /> : null}
       <div
         ref={ref}

@@ -71,7 +71,7 @@ export function ChooseTime({ terms, onChange }: Pick<Props, 'terms' | 'onChange'
   );
 }
 
-/** When a run starts: freezes, the start time, an administrator's override and the note for the approver. */
+/** When a run starts: freezes, the start time and an administrator's override. */
 export function StartFields({ control, terms, verdict: { freeze, ahead }, onChange }: Props) {
   const t = useT();
   const zone = useZone();
@@ -109,18 +109,6 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
           field="overrideReason"
           value={terms.reason}
           onChange={({ target }) => onChange({ ...terms, reason: target.value })}
-        />
-      ) : null}
-      {control.approval ? (
-        <TextField
-          label={t({ en: 'Message to the approver (optional)', zh: '给审批人的说明（可选）' })}
-          help={t({
-            en: 'A second user must approve this run before it starts.',
-            zh: '该任务需经另一位用户批准后才会开始。',
-          })}
-          maxLength={1000}
-          value={terms.note}
-          onChange={({ target }) => onChange({ ...terms, note: target.value })}
         />
       ) : null}
     </>

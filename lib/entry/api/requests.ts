@@ -48,7 +48,6 @@ import { tokens } from './requests/tokens';
 import { users } from './requests/users';
 import { work } from './requests/work';
 import { workload } from './requests/workload';
-import { oldRoutes } from './routes';
 
 /** Every request by name. The name is also the operationId in the OpenAPI document, on which generated clients depend. */
 const requests = {
@@ -114,7 +113,6 @@ export type ResultOf<N extends RequestName> = TypesOf<N>['result'];
 export type Replaced<N extends RequestName> = TypesOf<N>['replaced'];
 
 export const allRequests: ReadonlyMap<string, AnyRequest> = new Map<string, AnyRequest>([
-  ...oldRoutes.map((route) => [route.id, route] as const),
   ...Object.entries<AnyRequest>(requests),
   ...operationRoutes,
 ]);

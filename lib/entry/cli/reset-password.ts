@@ -26,15 +26,13 @@ export async function resetPassword({ argument: name, flags, locale }: Invocatio
   if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
   const attempt = { action: 'user.update', objectType: 'user', objectName: show(name) } as const;
-  await auditingRefusal(localActor('reset-password', flags), attempt, async () => {
+  const actor = localActor('reset-password', flags);
+  await auditingRefusal(actor, attempt, async () => {
     const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
     if (!user)
       throw new UsageError({ en: `There is no user ${show(name)}.`, zh: `用户 ${show(name)} 不存在。` });
     const password = await newPassword(locale);
-    await updateUser(
-      { id: user.id, password, disabled: false },
-      { userName: 'reset-password (command line)', note: flags.note },
-    );
+    await updateUser({ id: user.id, password, disabled: false }, actor);
   });
   const done = {
     en: `${name} has a new password and is signed out everywhere. All their API tokens are revoked.`,

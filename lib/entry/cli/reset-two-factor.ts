@@ -22,11 +22,12 @@ export async function resetSecondFactor({ argument: name, flags, locale }: Invoc
   if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
   const attempt = { action: 'two-factor.reset', objectType: 'user', objectName: show(name) } as const;
-  await auditingRefusal(localActor('reset-two-factor', flags), attempt, async () => {
+  const actor = localActor('reset-two-factor', flags);
+  await auditingRefusal(actor, attempt, async () => {
     const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
     if (!user)
       throw new UsageError({ en: `There is no user ${show(name)}.`, zh: `用户 ${show(name)} 不存在。` });
-    await resetTwoFactor(user.id, { userName: 'reset-two-factor (command line)', note: flags.note });
+    await resetTwoFactor(user.id, actor);
   });
   const done = {
     en: `Two-factor sign-in has been reset for ${name}. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,

@@ -151,7 +151,10 @@ describe('rotate-key', () => {
 
   test.skipIf(process.getuid?.() !== 0)('keeps the files owned by the service user when run as root', () => {
     chownSync(data, 1234, 1234);
-    expect(deck('rotate-key --data data').status).toBe(0);
+    expect(deck('rotate-key --data data --note CHG-7').status).toBe(0);
+    expect(
+      query(data, 'SELECT action, CAST(details AS TEXT) AS details FROM AuditEntry ORDER BY id DESC LIMIT 1'),
+    ).toEqual([{ action: 'deck.rotate-key', details: '{"note":"CHG-7"}' }]);
     const owners = readdirSync(data, { recursive: true }).map((name) => statSync(`${data}/${name}`).uid);
     expect([...new Set(owners)]).toEqual([1234]);
   });

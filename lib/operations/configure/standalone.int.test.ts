@@ -6,12 +6,13 @@ import { clusterPlugins } from '@/lib/cluster/plugins/inventory';
 import { preloadChange } from '@/lib/cluster/plugins/preload';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
-import { revertTo } from '@/lib/cluster/revisions/history';
+import { listRevisions, revertTo } from '@/lib/cluster/revisions/history';
 import { refreshRestartMarks, restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { probeReadiness } from '@/lib/health/probes/readiness';
 import { shownCluster } from '@/lib/operations/shared/mask-secrets';
+import { db } from '@/lib/platform/db/client';
 import { changeOf } from '@/lib/testing/configured';
 import { askNode } from '@/lib/testing/data';
 import { sandboxVersion } from '@/lib/testing/packages';
@@ -55,6 +56,18 @@ async function marked(): Promise<string[]> {
   await refreshRestartMarks(clusterId);
   return (await restartMarks(clusterId)).map(({ alias }) => alias);
 }
+
+test('the audit log has the note and the values of a change', async () => {
+  const change = await edit('maxConnections', '77', { note: '' });
+  await succeeds(beginAccepting(configure, change, { ...anna, note: 'CHG-1' }));
+  const where = { objectId: clusterId, action: { in: ['run.create', 'config.apply'] } };
+  const details = { note: 'CHG-1', changes: [{ field: ['configuration', 'maxConnections'], after: '77' }] };
+  expect(await db().auditEntry.findMany({ where, orderBy: { id: 'desc' }, take: 2 })).toMatchObject([
+    { action: 'config.apply', details },
+    { action: 'run.create', details },
+  ]);
+  expect((await listRevisions(clusterId))[0]?.note).toBe('CHG-1');
+});
 
 test('drift is adopted or restored, and no change separates the server from its data', async () => {
   await onHost(0, `sed -i 's/^localSite=[^:]*/localSite=localhost/' ${FILE}`);

@@ -103,6 +103,16 @@ test('past entries, an updated outcome and the entry for disabling forwarding al
   expect(server.messages()[2]).toMatchObject({ priority: 'audit.warning', entry: { outcome: 'failed' } });
 });
 
+test('the start of a run is sent once as a notice, and no outcome is awaited', async () => {
+  server = await rsyslog();
+  await saveReceiver(settings(false), anna);
+  const id = await write({ runId: 'r1' }, 'begun');
+  await forwardBatch();
+  await expect.poll(ids).toContain(id);
+  expect(server.messages().at(-1)).toMatchObject({ priority: 'audit.notice', entry: { outcome: 'begun' } });
+  expect(await db().syslogReceiver.findFirst()).toMatchObject({ unfinished: [] });
+});
+
 test('the connection test fails unless the client and the server trust each other’s certificates', async () => {
   server = await rsyslog({ tls: true });
   for (const [wrong, setting] of [

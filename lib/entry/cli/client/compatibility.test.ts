@@ -12,7 +12,7 @@ async function run(current: boolean): Promise<[unknown, string]> {
   const report = { queries: { roles: [] }, features: [], functions: [], readers: failedOn(current) };
   const api = {
     cluster: async () => ({ id: 'c1' }),
-    post: async () => ({ report }),
+    query: async () => ({ report }),
     get: async () => ({ report: { readers: failedOn(current, 'received [0,0,0]') } }),
   };
   const out = {

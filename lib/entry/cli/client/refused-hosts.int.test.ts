@@ -134,11 +134,11 @@ describe('deck take-over', () => {
 
   test('says how to retry a rejected DolphinDB password', async () => {
     const context = client(scanning([found(8848)]), { name: 'demo', 'password-file': fileWith('wrong') });
-    const post = context.api.post.bind(context.api);
-    vi.spyOn(context.api, 'post').mockImplementation((path, body) =>
+    const query = context.api.query.bind(context.api);
+    vi.spyOn(context.api, 'query').mockImplementation((path, body) =>
       path === '/take-over/review'
         ? Promise.reject(new Failure({ code: 'TAKE-PASSWORD', text }, EXIT.rejected))
-        : post(path, body),
+        : query(path, body),
     );
     await expect(takeOver(address, context)).rejects.toMatchObject(
       failed('TAKE-PASSWORD', '--password-file'),
@@ -148,7 +148,9 @@ describe('deck take-over', () => {
 
 test('maintenance that Deck refuses is not tried again, and names the missing flag', async () => {
   const context = client(inventory());
-  const post = vi.spyOn(context.api, 'post').mockResolvedValueOnce({ clusters: [], word: 'h1' });
+  const query = vi.spyOn(context.api, 'query').mockResolvedValueOnce({ clusters: [], word: 'h1' });
+  const post = vi.spyOn(context.api, 'post');
   await expect(maintenance('enter')('h1', context)).rejects.toMatchObject(failed('FORBIDDEN', '--confirm'));
-  expect(post).toHaveBeenCalledTimes(2);
+  expect(query).toHaveBeenCalledOnce();
+  expect(post).toHaveBeenCalledOnce();
 });

@@ -29,9 +29,9 @@ test.each([
     process.stderr.isTTY = tty;
     const out = new Output(json, 'en');
     const progress = vi.spyOn(out, 'progress').mockImplementation(() => {});
-    const post = () => new Promise((_, reject) => setTimeout(reject, ms, new Error('refused')));
+    const query = () => new Promise((_, reject) => setTimeout(reject, ms, new Error('refused')));
     const ended = expect(
-      commands[name]({ api: { post }, out, flags: {} } as unknown as Context),
+      commands[name]({ api: { query }, out, flags: {} } as unknown as Context),
     ).rejects.toThrow('refused');
     await vi.runAllTimersAsync();
     await ended;
