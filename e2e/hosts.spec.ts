@@ -56,7 +56,7 @@ async function hostRows(page: Page): Promise<
     lastError?: { code: string };
   }[]
 > {
-  return (await page.request.get('/api/hosts')).json();
+  return (await page.request.get('/api/listHosts')).json();
 }
 
 test.use({ shared: true });

@@ -252,8 +252,8 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
       ['dismissLostAction', { node: 'datanode1', always: false }],
       ['dismissMissingAction', { node: 'datanode1' }],
       ['expectAgainAction', { node: 'datanode1', topic: 'ticks' }],
-      ['deletePluginFileAction', { id: 'none' }],
-      ['storeKeptAction', { hostId: 'none', dir: solo.installDir, name: 'none' }],
+      ['deletePluginFile', { fileId: 'none' }],
+      ['storeKeptLicence', { hostId: 'none', dir: solo.installDir, name: 'none' }],
       ...['continue-upgrade', 'upgrade-rollback', 'upgrade-finalize', 'upgrade-end'].map((kind) =>
         operation('begin', kind, noUpgrade),
       ),

@@ -273,8 +273,8 @@ test('entered secrets appear in no file, log, response, page or process list', a
       `/api/downloadRunScript?runId=${runId}`,
       `/api/getRun?runId=${runId}`,
       '/api/listRuns',
-      '/api/hosts',
-      `/api/clusters/${clusterId}/plan?until=start`,
+      '/api/listHosts',
+      `/api/downloadDeployScript?clusterId=${clusterId}&until=start`,
     ];
     const got = await Promise.all(
       downloads.map(async (url) => {

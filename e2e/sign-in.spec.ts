@@ -127,7 +127,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
       await other.goto('/sign-in?back=/hosts');
       await fillSignIn(other, zhang);
       await other.waitForURL('**/sign-in/two-factor*');
-      for (const address of ['/api/hosts', '/api/live'])
+      for (const address of ['/api/listHosts', '/api/live'])
         expect((await other.request.get(address)).status()).toBe(401);
       expect(new URL((await other.request.get('/settings/account')).url()).pathname).toBe('/sign-in');
     };

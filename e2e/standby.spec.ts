@@ -43,7 +43,7 @@ test('on PostgreSQL, a standby takes over with the session and the uploaded pack
     await page.waitForURL('**/clusters');
     await addingPackage(page, a.url);
     const zip = path.join(sandbox('PACKAGES'), `DolphinDB_Linux64_V${sandbox('VERSION')}.zip`);
-    const uploaded = page.waitForResponse('**/api/packages/upload*');
+    const uploaded = page.waitForResponse('**/api/uploadPackage*');
     await page.getByLabel('Upload a zip').setInputFiles(zip);
     expect((await uploaded).status()).toBe(200);
 

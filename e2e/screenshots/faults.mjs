@@ -24,7 +24,7 @@ const startController = (alias) =>
 
 /** Fetches Deck's status snapshot with the page's session. */
 async function statusOf({ page }, clusterId) {
-  return (await page.request.get(`${base}/api/clusters/${clusterId}/status`)).json();
+  return (await page.request.get(`${base}/api/getStatus?clusterId=${clusterId}`)).json();
 }
 
 async function until(studio, clusterId, what, check) {
@@ -84,7 +84,7 @@ async function quorumLost({ page, both }, leader) {
 /** Causes each fault in a healthy cluster, and mends it. */
 export async function faults(studio, clusterId) {
   await addChannel(studio);
-  const leader = async () => (await until(studio, clusterId, 'everything runs', healthy)).leader.alias;
+  const leader = async () => (await until(studio, clusterId, 'everything runs', healthy)).leader;
   await nodeDown(studio, clusterId, await leader());
   await quorumLost(studio, await leader());
   await leader();

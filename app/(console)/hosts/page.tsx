@@ -4,7 +4,6 @@ import { HostsView } from '@/components/inventory/hosts/hosts-view';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { hostsNow } from '@/lib/monitoring/status/hosts';
-import { hostActions } from './host-actions';
 import { loginsFor, RejectedHostLogins } from './logins';
 
 export const metadata: Metadata = { title: 'Hosts · 主机' };
@@ -19,7 +18,6 @@ export default async function HostsPage() {
         logins={logins}
         mayOperate={hasRole(user.role, 'operator')}
         mayRoute={hasRole(user.role, 'administrator')}
-        actions={hostActions}
       >
         <RejectedHostLogins user={user} />
       </HostsView>

@@ -4,7 +4,6 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listPackages } from '@/lib/inventory/packages/packages';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
-import { deletePackageAction, registerDownloadAction, registerImageAction } from './actions';
 
 export const metadata: Metadata = { title: 'Packages · 安装包' };
 
@@ -20,10 +19,7 @@ export default async function PackagesPage() {
       packages={packages}
       base={base}
       mayOperate={hasRole(user.role, 'operator')}
-      register={registerDownloadAction}
       repository={repository}
-      registerImage={registerImageAction}
-      remove={deletePackageAction}
     />
   );
 }

@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -13,13 +13,12 @@ import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { fingerprintOf, type Transport } from '@/lib/cluster/records/certificate-trust';
-import type { AcceptCertificateInput, CertificateRow } from '@/lib/cluster/records/certificates';
+import type { CertificateRow } from '@/lib/cluster/records/certificates';
 import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   rows: CertificateRow[];
   mayAccept: boolean;
-  accept: Action<AcceptCertificateInput, void>;
 }
 
 const endOf = (of: Transport | undefined): string =>
@@ -56,16 +55,16 @@ function Status({ row: { trusted, offered } }: { row: CertificateRow }) {
   );
 }
 
-interface ReviewProps extends Pick<Props, 'rows' | 'accept'> {
+interface ReviewProps extends Pick<Props, 'rows'> {
   row: CertificateRow;
   offered: Transport;
   onClose: () => void;
 }
 
-function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
+function ReviewDialog({ row, offered, rows, onClose }: ReviewProps) {
   const t = useT();
   const router = useRouter();
-  const { run, busy, error } = useAction(accept, {
+  const { run, busy, error } = useAction('acceptCertificate', {
     success: { en: 'Accepted.', zh: '已接受。' },
     done: () => {
       onClose();
@@ -123,7 +122,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
 }
 
 /** The certificates of a cluster's nodes that serve HTTPS; those that need a decision come first. */
-export function CertificatesPanel({ rows, mayAccept, accept }: Props) {
+export function CertificatesPanel({ rows, mayAccept }: Props) {
   const t = useT();
   const [reviewed, setReviewed] = useState<CertificateRow>();
   const { shown, search, footer } = useShortList(
@@ -178,7 +177,6 @@ export function CertificatesPanel({ rows, mayAccept, accept }: Props) {
           row={reviewed}
           offered={reviewed.offered}
           rows={rows}
-          accept={accept}
           onClose={() => setReviewed(undefined)}
         />
       ) : null}

@@ -2,12 +2,12 @@
 
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
+import { read } from '@/components/form/requests';
 import { useAlertCounts } from '@/components/monitoring/status/use-live';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import type { LinkedProblem } from '@/lib/cluster/records/connection-problems';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Warns on every page that Deck has stopped signing in somewhere, and links to the fix. */
@@ -27,7 +27,7 @@ export function ConnectionBanner({ initial }: { initial: LinkedProblem[] }) {
   useEffect(() => {
     if (!hasMoved) return;
     const stale = new AbortController();
-    fetchJson<LinkedProblem[]>('/api/connections', { signal: stale.signal })
+    read('listConnectionProblems', {}, stale.signal)
       .then((problems) => {
         setFetched({ over: initial, problems });
         if (!problems.every(isElsewhere)) router.refresh();

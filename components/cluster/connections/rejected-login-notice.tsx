@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { type Action, send, useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -12,7 +12,6 @@ import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
-import type { NewPasswordInput, RetryLoginInput } from '@/lib/cluster/installations/sessions/fix-login';
 import type { RejectedLogin } from '@/lib/cluster/records/rejected-logins';
 import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName } from '@/lib/core/roles';
@@ -22,8 +21,6 @@ export interface RejectedLoginProps {
   login: RejectedLogin;
   title: Text;
   userRole: RoleName;
-  retry: Action<RetryLoginInput, void>;
-  enter: Action<NewPasswordInput, void>;
 }
 
 const paused: Record<RejectedLogin['kind'], Text> = {
@@ -41,15 +38,15 @@ const paused: Record<RejectedLogin['kind'], Text> = {
   },
 };
 
-function NewPasswordDialog({
-  login,
-  enter,
-  onClose,
-}: Pick<RejectedLoginProps, 'login' | 'enter'> & { onClose: () => void }) {
+function NewPasswordDialog({ login, onClose }: { login: RejectedLogin; onClose: () => void }) {
   const t = useT();
   const { kind, targetId, user, name, credential } = login;
   const router = useRouter();
   const [password, setPassword] = useState('');
+  const enter: Action<string, unknown> = (typed) =>
+    kind === 'dolphindb'
+      ? send('enterClusterPassword', { clusterId: targetId, password: typed })
+      : send('enterHostPassword', { hostId: targetId, kind, password: typed });
   const { run, busy, error } = useAction(enter, {
     success: { en: 'Password saved.', zh: '密码已保存。' },
     done: () => {
@@ -59,7 +56,7 @@ function NewPasswordDialog({
   });
   return (
     <Dialog open onClose={onClose} title={t({ en: 'Enter the new password', zh: '输入新密码' })}>
-      <Form className="flex flex-col gap-3" onSubmit={() => run({ kind, targetId, password })}>
+      <Form className="flex flex-col gap-3" onSubmit={() => run(password)}>
         <TextField
           field="password"
           label={t({ en: `Password of ${user} on ${name}`, zh: `${user} 在 ${name} 上的密码` })}
@@ -92,10 +89,15 @@ function NewPasswordDialog({
   );
 }
 
+const retry: Action<RejectedLogin, unknown> = ({ kind, targetId }) =>
+  kind === 'dolphindb'
+    ? send('retryClusterLogin', { clusterId: targetId })
+    : send('retryHostLogin', { hostId: targetId, kind });
+
 /** One rejected secret, with the two ways to fix it. */
-export function RejectedLoginNotice({ login, title, userRole, retry, enter }: RejectedLoginProps) {
+export function RejectedLoginNotice({ login, title, userRole }: RejectedLoginProps) {
   const t = useT();
-  const { kind, targetId, at, seen, credential } = login;
+  const { kind, at, seen, credential } = login;
   const [isEntering, setEntering] = useState(false);
   const router = useRouter();
   const { run, busy, error } = useAction(retry, {
@@ -131,7 +133,7 @@ export function RejectedLoginNotice({ login, title, userRole, retry, enter }: Re
         action={
           <div className="flex gap-2">
             {fix}
-            <Button small busy={busy} blocked={needsOperator} onClick={() => run({ kind, targetId })}>
+            <Button small busy={busy} blocked={needsOperator} onClick={() => run(login)}>
               {t({ en: 'Try again', zh: '重试' })}
             </Button>
           </div>
@@ -143,9 +145,7 @@ export function RejectedLoginNotice({ login, title, userRole, retry, enter }: Re
         </p>
       </Notice>
       {error ? <ErrorNotice error={error} /> : null}
-      {isEntering ? (
-        <NewPasswordDialog login={login} enter={enter} onClose={() => setEntering(false)} />
-      ) : null}
+      {isEntering ? <NewPasswordDialog login={login} onClose={() => setEntering(false)} /> : null}
     </>
   );
 }

@@ -2,26 +2,25 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
+import { send } from '@/components/form/use-action';
 import { TextAreaField, TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
-import type { HostActions } from './actions';
 import { CredentialField, useCredential } from './credential-field';
 import { listError, previewHosts } from './preview-hosts';
 import { directRoute, RouteFields } from './route-fields';
 
 interface Props {
   credentials: CredentialChoice[];
-  actions: HostActions;
   /** Possible jump hosts for the new hosts. Absent for users who may not choose one. */
   jumps?: { id: string; name: string }[] | undefined;
   done: (ids: string[]) => void;
 }
 
 /** Form for host addresses and their login. */
-export function AddHosts({ credentials, actions, jumps, done }: Props) {
+export function AddHosts({ credentials, jumps, done }: Props) {
   const t = useT();
-  const credential = useCredential(credentials, actions.createCredential);
+  const credential = useCredential(credentials);
   const [input, setInput] = useState({ addresses: '', port: '22' });
   const [way, setWay] = useState(directRoute);
   const port = Number(input.port);
@@ -54,9 +53,11 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
         const error = credential.draft && listError(input.addresses, port);
         return error
           ? { ok: false, error }
-          : credential.using(actions.add)({ addresses: input.addresses, port, way });
+          : credential.using((credentialId) =>
+              send('addHosts', { addresses: input.addresses, port, credentialId, ...way }),
+            );
       }}
-      done={done}
+      done={({ ids }) => done(ids)}
       success={{ en: 'Hosts added.', zh: '已添加主机。' }}
       verb={{ en: 'Add and fetch host keys', zh: '添加并获取主机密钥' }}
       buttonClass="self-end"

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -9,20 +9,15 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-import type { BetweenReport } from '@/lib/inventory/hosts/check-connectivity';
+import type { ResultOf } from '@/lib/entry/api/requests';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
-interface Props {
-  hosts: HostRow[];
-  check: Action<{ ids: string[]; ports: string }, BetweenReport>;
-}
-
 /** Checks between hosts: clocks, and whether each port is reachable from all other hosts. */
-export function ConnectivityCheck({ hosts, check }: Props) {
+export function ConnectivityCheck({ hosts }: { hosts: HostRow[] }) {
   const t = useT();
   const [ports, setPorts] = useState('8800-8803');
-  const [report, setReport] = useState<BetweenReport>();
-  const checking = useAction(check, { done: setReport });
+  const [report, setReport] = useState<ResultOf<'checkBetweenHosts'>>();
+  const checking = useAction('checkBetweenHosts', { done: setReport });
   return (
     <div className="flex flex-col gap-3">
       <p className="text-muted">

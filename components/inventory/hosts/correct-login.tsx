@@ -2,6 +2,7 @@
 
 import { type ReactNode, useId, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -9,9 +10,9 @@ import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
+import { savedHosts } from '@/lib/inventory/hosts/saved';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { hasWrongLogin } from '@/lib/inventory/hosts/summary';
-import type { HostActions } from './actions';
 import { CredentialField, proposedCredential, useCredential } from './credential-field';
 import { emptyCredential, filled } from './credential-fields';
 
@@ -20,7 +21,6 @@ interface Props {
   /** Leaves out the addresses. */
   loginOnly: boolean;
   credentials: CredentialChoice[];
-  actions: HostActions;
   /** Receives the hosts as they are now. */
   onSaved: (hosts: HostRow[]) => void;
   onClose: () => void;
@@ -58,7 +58,7 @@ function NodeAddressField(props: {
 }
 
 /** Takes the addresses or the login of some hosts again. A single host gets both. */
-export function CorrectLogin({ hosts, loginOnly, credentials, actions, onSaved, onClose }: Props): ReactNode {
+export function CorrectLogin({ hosts, loginOnly, credentials, onSaved, onClose }: Props): ReactNode {
   const t = useT();
   const [first] = hosts;
   const single = hosts.length === 1 ? first : undefined;
@@ -72,12 +72,12 @@ export function CorrectLogin({ hosts, loginOnly, credentials, actions, onSaved, 
   const isRejected = hosts.some(hasWrongLogin);
   const credential = useCredential(
     credentials,
-    actions.createCredential,
     (isRejected && proposedCredential(credentials)) || credentialId,
     loginOnly ? { ...emptyCredential, username, workAs } : undefined,
   );
   const hasLogin = loginOnly || single !== undefined;
-  const { run, busy, error } = useAction(actions.correctLogin, {
+  const correct = useSave('correctHosts', savedHosts(hosts));
+  const { run, busy, error } = useAction(correct, {
     done: (now) => {
       setRejection(now.find(hasWrongLogin)?.lastError);
       onSaved(now);

@@ -2,12 +2,12 @@
 
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
+import { send } from '@/components/form/use-action';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { hasWrongLogin } from '@/lib/inventory/hosts/summary';
-import type { HostActions } from './actions';
 import { CorrectLogin } from './correct-login';
 import { HostKeys } from './host-keys';
 
@@ -18,7 +18,6 @@ export interface Correction {
 
 export interface ForCorrections {
   credentials: CredentialChoice[];
-  actions: HostActions;
   /** The open draft, whose hosts can be corrected too. */
   draftId?: string | undefined;
   /** Called after a change. The page's own data is refreshed as well. */
@@ -35,7 +34,6 @@ interface Props extends ForCorrections {
 export function CorrectionDialogs({ correction, draftId, onChanged, onClose, ...shared }: Props): ReactNode {
   const t = useT();
   const [{ kind, hosts }, setCorrection] = useState(correction);
-  const { actions } = shared;
   const finish = (): void => {
     onChanged();
     onClose();
@@ -56,7 +54,7 @@ export function CorrectionDialogs({ correction, draftId, onChanged, onClose, ...
         onClose={finish}
         title={t({ en: 'Compare host keys', zh: '核对主机密钥' })}
       >
-        <HostKeys ids={hosts.map(({ id }) => id)} hosts={hosts} actions={actions} done={finish} />
+        <HostKeys ids={hosts.map(({ id }) => id)} hosts={hosts} done={finish} />
       </Dialog>
     );
   if (kind !== 'remove')
@@ -73,7 +71,7 @@ export function CorrectionDialogs({ correction, draftId, onChanged, onClose, ...
   return (
     <RemoveDialog
       row={host}
-      remove={({ id }) => actions.remove({ id, draftId })}
+      remove={({ id }) => send('deleteHost', { hostId: id, draftId })}
       onClose={onClose}
       onRemoved={onChanged}
       title={{ en: 'Remove host', zh: '移除主机' }}

@@ -2,24 +2,25 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { TextAreaField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
-import type { CredentialRow, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
+import type { CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
+import { savedCredential } from '@/lib/inventory/hosts/saved';
 
 interface Props {
-  row: Pick<CredentialRow, 'id' | 'addresses'>;
-  save: Action<SaveAddressesInput, void>;
+  row: CredentialRow;
   done: () => void;
 }
 
 /** Edits the addresses that a credential may be sent to. */
-export function CredentialAddresses({ row, save, done }: Props) {
+export function CredentialAddresses({ row, done }: Props) {
   const t = useT();
   const [addresses, setAddresses] = useState(row.addresses);
+  const save = useSave('saveCredentialAddresses', savedCredential(row));
   return (
     <ActionForm
-      send={() => save({ id: row.id, addresses })}
+      send={() => save({ credentialId: row.id, addresses })}
       done={done}
       success={{ en: 'Addresses saved.', zh: '地址已保存。' }}
       buttonClass="self-end"

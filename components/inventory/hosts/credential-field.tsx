@@ -1,13 +1,13 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import type { Action } from '@/components/form/use-action';
+import { type Action, send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { Fold } from '@/components/ui/fold';
 import { useT } from '@/lib/core/i18n/client';
 import { outside } from '@/lib/inventory/hosts/address-range';
-import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import {
   type CredentialDraft,
   emptyCredential,
@@ -29,7 +29,6 @@ export function proposedCredential(offered: CredentialChoice[]): string | undefi
 /** Holds the stored credential that a form selects for hosts, or the new one entered in it. */
 export function useCredential(
   offered: CredentialChoice[],
-  create: Action<CredentialInput, string>,
   first = proposedCredential(offered),
   firstDraft = first ? undefined : emptyCredential,
 ) {
@@ -37,20 +36,18 @@ export function useCredential(
   const [id, setId] = useState(first ?? offered[0]?.id ?? '');
   const [draft, setDraft] = useState(firstDraft);
   const choices = [...offered, ...typed.filter((own) => offered.every((each) => each.id !== own.id))];
-  /** Returns the action bound to the credential. A new credential is stored first. */
-  const using =
-    <I extends { credentialId: string }, T>(action: Action<I, T>): Action<Omit<I, 'credentialId'>, T> =>
-    async (input) => {
-      if (!draft) return action({ ...input, credentialId: id } as I);
-      const made = await create(filled(draft));
-      if (!made.ok) return made;
-      // Select the stored credential, so that a retry after a failed action does not store it twice.
-      const name = draft.name.trim() || draft.username;
-      setTyped([...typed, { id: made.data, name, addresses: '', anywhere: true }]);
-      setId(made.data);
-      setDraft(undefined);
-      return action({ ...input, credentialId: made.data } as I);
-    };
+  /** Calls the action with the credential's id. A new credential is stored first. */
+  const using = async <T,>(action: Action<string, T>): ReturnType<Action<string, T>> => {
+    if (!draft) return action(id);
+    const made = await send('createCredential', filled(draft));
+    if (!made.ok) return made;
+    // Select the stored credential, so that a retry after a failed action does not store it twice.
+    const name = draft.name.trim() || draft.username;
+    setTyped([...typed, { id: made.data.id, name, addresses: '', anywhere: true }]);
+    setId(made.data.id);
+    setDraft(undefined);
+    return action(made.data.id);
+  };
   return { id, setId, choices, draft, setDraft, using };
 }
 

@@ -2,22 +2,21 @@
 
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { type Action, send } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialInput, CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
+import { savedCredential } from '@/lib/inventory/hosts/saved';
 import { type CredentialDraft, CredentialFields, emptyCredential, filled } from './credential-fields';
 
-/** A new credential's id, or the hosts that did not accept a replaced one. */
-type Saved = string | { kept: string[] };
-
-interface Props<T> {
+interface Props {
+  /** The credential to replace. Without it, the form adds one. */
   row?: CredentialRow;
-  submit: Action<CredentialInput, T>;
-  done: (data: T) => void;
+  done: () => void;
 }
 
-export function CredentialForm<T extends Saved>({ row, submit, done }: Props<T>) {
+export function CredentialForm({ row, done }: Props) {
   const t = useT();
   const [draft, setDraft] = useState<CredentialDraft>(() =>
     row
@@ -32,8 +31,13 @@ export function CredentialForm<T extends Saved>({ row, submit, done }: Props<T>)
       : emptyCredential,
   );
   const toast = useToast();
-  const saved = (data: T): void => {
-    const names = typeof data === 'string' ? '' : data.kept.join(', ');
+  const replace = useSave('updateCredential', savedCredential(row ?? { ...draft, addresses: '' }));
+  const submit: Action<CredentialInput, { id?: string; kept?: string[] }> = (login) =>
+    row
+      ? replace({ credentialId: row.id, workAs: login.username, ...login })
+      : send('createCredential', login);
+  const saved = ({ kept = [] }: { kept?: string[] }): void => {
+    const names = kept.join(', ');
     if (names)
       toast(
         'info',
@@ -42,7 +46,7 @@ export function CredentialForm<T extends Saved>({ row, submit, done }: Props<T>)
           zh: `以下主机未接受新的登录信息，将通过该凭据的副本继续使用原登录信息：${names}。`,
         }),
       );
-    done(data);
+    done();
   };
   return (
     <ActionForm

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -9,12 +10,20 @@ import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
-import type { CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
-import type { Logins } from './actions';
+import type { RoleName } from '@/lib/core/roles';
+import type { CredentialChoice, CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
 import { CredentialAddresses } from './credential-addresses';
 import { CredentialFacts } from './credential-facts';
 import { CredentialForm } from './credential-form';
 import { kindNames } from './credential-words';
+
+/** The credentials that a user with a role on all of Deck sees. */
+export interface Logins {
+  rows: CredentialRow[];
+  /** Those that this user may give to a host. */
+  choices: CredentialChoice[];
+  role: RoleName;
+}
 
 type Opened =
   | { form: 'add'; row?: undefined }
@@ -119,16 +128,12 @@ export function CredentialsPanel({
       </Panel>
       {opened?.form === 'add' ? (
         <Dialog open onClose={close} title={add}>
-          <CredentialForm submit={logins.create} done={done} />
+          <CredentialForm done={done} />
         </Dialog>
       ) : null}
       {opened?.form === 'replace' ? (
         <Dialog open onClose={close} title={t({ en: 'Replace credential', zh: '更新凭据' })}>
-          <CredentialForm
-            row={opened.row}
-            submit={(credential) => logins.update({ id: opened.row.id, credential })}
-            done={done}
-          />
+          <CredentialForm row={opened.row} done={done} />
         </Dialog>
       ) : null}
       {opened?.form === 'addresses' ? (
@@ -137,12 +142,12 @@ export function CredentialsPanel({
           onClose={close}
           title={t({ en: `Addresses of ${opened.row.name}`, zh: `${opened.row.name} 的适用地址` })}
         >
-          <CredentialAddresses row={opened.row} save={logins.saveAddresses} done={done} />
+          <CredentialAddresses row={opened.row} done={done} />
         </Dialog>
       ) : null}
       <RemoveDialog
         row={opened?.form === 'remove' ? opened.row : undefined}
-        remove={logins.remove}
+        remove={({ id }) => send('deleteCredential', { credentialId: id })}
         onClose={close}
         onRemoved={onChanged}
         title={{ en: 'Remove credential', zh: '删除凭据' }}

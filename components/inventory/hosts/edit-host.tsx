@@ -2,16 +2,18 @@
 
 import { Pencil } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { type ReactNode, useState } from 'react';
+import { useAction } from '@/components/form/use-action';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { useT } from '@/lib/core/i18n/client';
-import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
-import type { HostRoute, HostRow, UpdateHostInput } from '@/lib/inventory/hosts/schemas';
+import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
+import { savedHost } from '@/lib/inventory/hosts/saved';
+import type { HostRoute, HostRow } from '@/lib/inventory/hosts/schemas';
 import { CredentialField, useCredential } from './credential-field';
 import { RouteFields } from './route-fields';
 
@@ -20,8 +22,6 @@ interface Props {
   credentials: CredentialChoice[];
   /** Possible jump hosts for this host. Absent for users who may not choose one. */
   jumps?: { id: string; name: string }[] | undefined;
-  update: Action<UpdateHostInput, void>;
-  createCredential: Action<CredentialInput, string>;
 }
 
 const whatFor = {
@@ -40,11 +40,8 @@ const inUse = {
 
 const routeOf = ({ viaId, nodePorts, allowPlain }: HostRow): HostRoute => ({ viaId, nodePorts, allowPlain });
 
-/** Edits a host's name, credential, route or addresses. */
-export function EditHost({ host, credentials, jumps, update, createCredential }: Props) {
+function HostForm({ host, credentials, jumps, onSaved }: Props & { onSaved: () => void }): ReactNode {
   const t = useT();
-  const router = useRouter();
-  const [open, setOpen] = useState(false);
   const [name, setName] = useState(host.name);
   const [nodeAddress, setNodeAddress] = useState(host.nodeAddress ?? '');
   const [address, setAddress] = useState(host.address);
@@ -52,100 +49,104 @@ export function EditHost({ host, credentials, jumps, update, createCredential }:
   const [verifiedKey, setVerifiedKey] = useState('');
   const isUsed = host.clusters.length > 0;
   const [way, setWay] = useState(routeOf(host));
-  const credential = useCredential(credentials, createCredential, host.credentialId);
-  const { run, busy, error } = useAction(credential.using(update), {
-    success: { en: 'Host saved.', zh: '主机已保存。' },
-    done: () => {
-      setOpen(false);
-      router.refresh();
-    },
-  });
-  // Saving an address can rename the host, so each edit starts from what is stored.
-  const edit = () => {
-    setName(host.name);
-    setAddress(host.address);
-    setPort(String(host.port));
-    setNodeAddress(host.nodeAddress ?? '');
-    setVerifiedKey('');
-    setOpen(true);
-  };
+  const credential = useCredential(credentials, host.credentialId);
   const ssh = jumps && { address, port: Number(port), ...(verifiedKey && { verifiedKey }) };
+  const change = { hostId: host.id, name, ...way, ...ssh, ...(!isUsed && { nodeAddress }) };
+  const save = useSave('updateHost', savedHost(host));
+  const { run, busy, error } = useAction(
+    (input: typeof change) => credential.using((credentialId) => save({ ...input, credentialId })),
+    { success: { en: 'Host saved.', zh: '主机已保存。' }, done: onSaved },
+  );
+  return (
+    <Form onSubmit={() => run(change)}>
+      <TextField
+        label={t({ en: 'Name', zh: '名称' })}
+        required
+        maxLength={60}
+        field="name"
+        value={name}
+        onChange={(e) => setName(e.target.value)}
+      />
+      <div className="grid grid-cols-[1fr_7rem] items-start gap-3">
+        <TextField
+          label={t({ en: 'SSH address', zh: 'SSH 地址' })}
+          help={t(jumps ? proved : forAdministrators)}
+          mono
+          required
+          maxLength={253}
+          disabled={!jumps}
+          field="address"
+          value={address}
+          onChange={(e) => setAddress(e.target.value)}
+        />
+        <TextField
+          label={t({ en: 'SSH port', zh: 'SSH 端口' })}
+          type="number"
+          min={1}
+          max={65_535}
+          mono
+          required
+          disabled={!jumps}
+          field="port"
+          value={port}
+          onChange={(e) => setPort(e.target.value)}
+        />
+      </div>
+      <TextField
+        label={t({ en: 'Address for nodes', zh: '节点地址' })}
+        help={t(isUsed ? inUse : whatFor)}
+        mono
+        maxLength={253}
+        disabled={isUsed}
+        placeholder={isUsed ? host.address : address}
+        list={`${host.id}-addresses`}
+        field="nodeAddress"
+        value={nodeAddress}
+        onChange={(e) => setNodeAddress(e.target.value)}
+      />
+      <datalist id={`${host.id}-addresses`}>
+        {host.facts?.addresses.map((address) => (
+          <option key={address} value={address} />
+        ))}
+      </datalist>
+      <CredentialField credential={credential} addresses={address} port={Number(port)} />
+      {jumps ? <RouteFields way={way} onChange={setWay} hosts={jumps} /> : null}
+      <ErrorNotice error={error} />
+      {error?.code === 'HOST-NOT-SAME' || verifiedKey ? (
+        <TextField
+          label={t({ en: 'Verified fingerprint', zh: '已核实的指纹' })}
+          mono
+          maxLength={100}
+          placeholder="SHA256:…"
+          field="verifiedKey"
+          value={verifiedKey}
+          onChange={(e) => setVerifiedKey(e.target.value)}
+        />
+      ) : null}
+      <Button type="submit" kind="primary" busy={busy}>
+        {t({ en: 'Save', zh: '保存' })}
+      </Button>
+    </Form>
+  );
+}
+
+/** Edits a host's name, credential, route or addresses. */
+export function EditHost(props: Props): ReactNode {
+  const t = useT();
+  const router = useRouter();
+  const [open, setOpen] = useState(false);
+  const saved = (): void => {
+    setOpen(false);
+    router.refresh();
+  };
   return (
     <>
-      <Button onClick={edit}>
+      <Button onClick={() => setOpen(true)}>
         <Pencil aria-hidden className="size-4" />
         {t({ en: 'Edit', zh: '编辑' })}
       </Button>
       <Dialog open={open} onClose={() => setOpen(false)} title={t({ en: 'Edit host', zh: '编辑主机' })}>
-        <Form onSubmit={() => run({ id: host.id, name, way, ...ssh, ...(!isUsed && { nodeAddress }) })}>
-          <TextField
-            label={t({ en: 'Name', zh: '名称' })}
-            required
-            maxLength={60}
-            field="name"
-            value={name}
-            onChange={(e) => setName(e.target.value)}
-          />
-          <div className="grid grid-cols-[1fr_7rem] items-start gap-3">
-            <TextField
-              label={t({ en: 'SSH address', zh: 'SSH 地址' })}
-              help={t(jumps ? proved : forAdministrators)}
-              mono
-              required
-              maxLength={253}
-              disabled={!jumps}
-              field="address"
-              value={address}
-              onChange={(e) => setAddress(e.target.value)}
-            />
-            <TextField
-              label={t({ en: 'SSH port', zh: 'SSH 端口' })}
-              type="number"
-              min={1}
-              max={65_535}
-              mono
-              required
-              disabled={!jumps}
-              field="port"
-              value={port}
-              onChange={(e) => setPort(e.target.value)}
-            />
-          </div>
-          <TextField
-            label={t({ en: 'Address for nodes', zh: '节点地址' })}
-            help={t(isUsed ? inUse : whatFor)}
-            mono
-            maxLength={253}
-            disabled={isUsed}
-            placeholder={isUsed ? host.address : address}
-            list={`${host.id}-addresses`}
-            field="nodeAddress"
-            value={nodeAddress}
-            onChange={(e) => setNodeAddress(e.target.value)}
-          />
-          <datalist id={`${host.id}-addresses`}>
-            {host.facts?.addresses.map((address) => (
-              <option key={address} value={address} />
-            ))}
-          </datalist>
-          <CredentialField credential={credential} addresses={address} port={Number(port)} />
-          {jumps ? <RouteFields way={way} onChange={setWay} hosts={jumps} /> : null}
-          <ErrorNotice error={error} />
-          {error?.code === 'HOST-NOT-SAME' || verifiedKey ? (
-            <TextField
-              label={t({ en: 'Verified fingerprint', zh: '已核实的指纹' })}
-              mono
-              maxLength={100}
-              placeholder="SHA256:…"
-              field="verifiedKey"
-              value={verifiedKey}
-              onChange={(e) => setVerifiedKey(e.target.value)}
-            />
-          ) : null}
-          <Button type="submit" kind="primary" busy={busy}>
-            {t({ en: 'Save', zh: '保存' })}
-          </Button>
-        </Form>
+        <HostForm {...props} onSaved={saved} />
       </Dialog>
     </>
   );

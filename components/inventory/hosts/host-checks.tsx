@@ -3,7 +3,7 @@
 import { RefreshCw } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { CodeLink } from '@/components/ui/code-link';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -18,8 +18,6 @@ import type { HostRow } from '@/lib/inventory/hosts/schemas';
 interface Props {
   host: HostRow;
   mayOperate: boolean;
-  check: Action<{ ids: string[] }, unknown>;
-  fix: Action<{ hostId: string; fix: string }, void>;
 }
 
 const severities: Severity[] = ['error', 'warning', 'info'];
@@ -41,12 +39,12 @@ function Evidence({ finding: { seen, why, remedy, rule } }: { finding: Finding }
 }
 
 /** One host's pre-checks, with a button to rerun them and one-click fixes where those are safe. */
-export function HostChecks({ host, mayOperate, check, fix }: Props) {
+export function HostChecks({ host, mayOperate }: Props) {
   const t = useT();
   const router = useRouter();
   const refresh = { done: () => router.refresh() };
-  const checking = useAction(check, refresh);
-  const fixing = useAction(fix, {
+  const checking = useAction('checkHosts', refresh);
+  const fixing = useAction('fixHost', {
     ...refresh,
     success: { en: 'Fix applied and host checked again.', zh: '已处理并重新检查。' },
   });

@@ -4,7 +4,6 @@ import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { HostActions } from './actions';
 import { AddHosts } from './add-hosts';
 import { HostKeys } from './host-keys';
 
@@ -18,14 +17,13 @@ interface Props {
   /** Whether the user may configure jump hosts. */
   mayRoute: boolean;
   credentials: CredentialChoice[];
-  actions: HostActions;
   /** Called after the inventory changes. */
   onChanged: () => void;
 }
 
 /** Adds hosts to the inventory, then asks the user to verify their keys. */
 export function HostDialogs(props: Props) {
-  const { asking, onChange, hosts, mayRoute, credentials, actions, onChanged } = props;
+  const { asking, onChange, hosts, mayRoute, credentials, onChanged } = props;
   const t = useT();
   const close = () => onChange(undefined);
   return (
@@ -38,7 +36,6 @@ export function HostDialogs(props: Props) {
       >
         <AddHosts
           credentials={credentials}
-          actions={actions}
           jumps={mayRoute ? hosts : undefined}
           done={(ids) => {
             onChanged();
@@ -58,7 +55,6 @@ export function HostDialogs(props: Props) {
         <HostKeys
           ids={Array.isArray(asking) ? asking : []}
           hosts={hosts}
-          actions={actions}
           done={() => {
             close();
             onChanged();

@@ -1,7 +1,7 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -11,20 +11,18 @@ import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { HostActions } from './actions';
 
 interface Props {
   ids: string[];
   hosts: HostRow[];
-  actions: HostActions;
   done: () => void;
 }
 
 /** Shows the hosts' current key fingerprints, so that the user can verify them before Deck first logs in. */
-export function HostKeys({ ids, hosts, actions, done }: Props) {
+export function HostKeys({ ids, hosts, done }: Props) {
   const t = useT();
   const toast = useToast();
-  const accept = useAction(actions.accept, {
+  const accept = useAction('acceptHostKeys', {
     done: ({ reached }) => {
       const failed = ids.length - reached;
       if (failed === 0)
@@ -43,7 +41,7 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
   const offered = useQuery({
     queryKey: ['offered-keys', ids],
     queryFn: async () => {
-      const result = await actions.offer({ ids });
+      const result = await send('fetchHostKeys', { ids });
       if (!result.ok) throw new Error(t(result.error.text));
       return result.data;
     },

@@ -2,16 +2,18 @@
 
 import { type ReactNode, useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
+import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
 import { hasRole } from '@/lib/core/roles';
+import { savedHost } from '@/lib/inventory/hosts/saved';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { Logins } from './actions';
 import { CredentialAddresses } from './credential-addresses';
 import { CredentialFacts } from './credential-facts';
 import { CredentialField, useCredential } from './credential-field';
 import { CredentialForm } from './credential-form';
+import type { Logins } from './credentials-panel';
 
 interface Props {
   host: HostRow;
@@ -26,10 +28,11 @@ function OtherCredential({
   done,
 }: Pick<Props, 'host' | 'logins'> & { done: () => void }): ReactNode {
   const others = logins.choices.filter(({ id }) => id !== host.credentialId);
-  const credential = useCredential(others, logins.createOwn);
+  const credential = useCredential(others);
+  const save = useSave('updateHost', savedHost(host));
   return (
     <ActionForm
-      send={() => credential.using(logins.updateHost)({ id: host.id, name: host.name })}
+      send={() => credential.using((credentialId) => save({ hostId: host.id, credentialId }))}
       done={done}
       success={{ en: 'Login changed.', zh: '登录凭据已更换。' }}
       buttonClass="self-end"
@@ -60,16 +63,8 @@ export function HostLogin({ host, logins, onChanged, onClose }: Props): ReactNod
             })}
           </p>
         ) : null}
-        {row && form === 'replace' ? (
-          <CredentialForm
-            row={row}
-            submit={(credential) => logins.update({ id: row.id, credential })}
-            done={done}
-          />
-        ) : null}
-        {row && form === 'addresses' ? (
-          <CredentialAddresses row={row} save={logins.saveAddresses} done={done} />
-        ) : null}
+        {row && form === 'replace' ? <CredentialForm row={row} done={done} /> : null}
+        {row && form === 'addresses' ? <CredentialAddresses row={row} done={done} /> : null}
         {form === 'other' ? <OtherCredential host={host} logins={logins} done={done} /> : null}
         {!form && hasRole(logins.role, 'operator') ? (
           <div className="flex flex-wrap justify-end gap-2">

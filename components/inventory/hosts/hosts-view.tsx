@@ -12,9 +12,8 @@ import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { hostsSummary } from '@/lib/inventory/hosts/summary';
-import type { HostActions, Logins } from './actions';
 import { ConnectivityCheck } from './connectivity-check';
-import { CredentialsPanel } from './credentials-panel';
+import { CredentialsPanel, type Logins } from './credentials-panel';
 import { type Asking, HostDialogs } from './host-dialogs';
 import { HostLogin } from './host-login';
 import { HostsTable } from './hosts-table';
@@ -28,12 +27,11 @@ interface Props {
   mayOperate: boolean;
   /** Whether the user may configure jump hosts. */
   mayRoute: boolean;
-  actions: HostActions;
   /** Notices above the list. */
   children: ReactNode;
 }
 
-export function HostsView({ initial, logins, mayOperate, mayRoute, actions, children }: Props) {
+export function HostsView({ initial, logins, mayOperate, mayRoute, children }: Props) {
   const t = useT();
   const client = useQueryClient();
   const { data: hosts } = useQuery({
@@ -52,10 +50,9 @@ export function HostsView({ initial, logins, mayOperate, mayRoute, actions, chil
   const credentials = logins?.choices ?? [];
   const corrections = useCorrections({
     credentials,
-    actions,
     onChanged: () => client.invalidateQueries(hostsQuery),
   });
-  const check = useAction(actions.check, { done: refresh });
+  const check = useAction('checkHosts', { done: refresh });
   const reachable = hosts.filter((h) => h.hostKey && !h.lastError);
   const add = mayOperate ? (
     <Button kind="primary" onClick={() => setAsking('hosts')}>
@@ -72,7 +69,7 @@ export function HostsView({ initial, logins, mayOperate, mayRoute, actions, chil
           <>
             {mayOperate && reachable.length > 1 ? (
               <DialogButton wide label={t({ en: 'Check clocks and ports', zh: '检查时钟与端口' })}>
-                <ConnectivityCheck hosts={reachable} check={actions.between} />
+                <ConnectivityCheck hosts={reachable} />
               </DialogButton>
             ) : null}
             {hosts.length > 0 && mayOperate ? (
@@ -122,7 +119,6 @@ export function HostsView({ initial, logins, mayOperate, mayRoute, actions, chil
         hosts={hosts}
         mayRoute={mayRoute}
         credentials={credentials}
-        actions={actions}
         onChanged={refresh}
       />
       {corrections.dialogs}

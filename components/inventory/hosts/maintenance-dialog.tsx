@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import {
   givenConsent,
   noConsent,
@@ -20,7 +20,7 @@ import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
-import type { HostOutcome, HostRequest, HostReview, HostStart } from '@/lib/change-control/host-maintenance';
+import type { HostReview } from '@/lib/change-control/host-maintenance';
 import type { Control } from '@/lib/change-control/schemas';
 import { forbids } from '@/lib/core/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
@@ -29,12 +29,7 @@ import { DEFAULT_HOURS } from '@/lib/operations/maintenance/terms';
 
 export type Purpose = 'enter' | 'extend' | 'leave';
 
-export interface MaintenanceActions {
-  review: Action<HostRequest, HostReview>;
-  start: Action<HostStart, HostOutcome>;
-}
-
-interface Props extends MaintenanceActions {
+interface Props {
   hostId: string;
   name: string;
   purpose: Purpose;
@@ -82,14 +77,7 @@ function Reviews({ clusters, ticks, onWaived }: Parts): ReactNode {
 }
 
 /** Reviews every cluster on a host, and starts their runs with one confirmation. */
-export default function MaintenanceDialog({
-  hostId,
-  name,
-  purpose,
-  review,
-  start,
-  onClose,
-}: Props): ReactNode {
+export default function MaintenanceDialog({ hostId, name, purpose, onClose }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
   const [found, setFound] = useState<HostReview>();
@@ -98,14 +86,14 @@ export default function MaintenanceDialog({
   const [hours, setHours] = useState(String(DEFAULT_HOURS));
   const [reason, setReason] = useState('');
   const direction = purpose === 'leave' ? 'leave' : 'enter';
-  const checking = useAction(review, { done: setFound });
+  const checking = useAction('reviewHostMaintenance', { done: setFound });
   const check = (): void => {
     setConsent(noConsent);
     checking.run({ hostId, direction, hours: DEFAULT_HOURS });
   };
-  const starting = useAction(start, {
+  const starting = useAction('changeHostMaintenance', {
     failed: check,
-    done(outcome) {
+    done({ clusters: outcome }) {
       const only = outcome.length === 1 && purpose !== 'extend' ? outcome[0]?.started : undefined;
       onClose();
       if (only)

@@ -11,7 +11,7 @@ import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { ClusterOnHost, HostMaintenance } from '@/lib/operations/maintenance/host-state';
-import type { MaintenanceActions, Purpose } from './maintenance-dialog';
+import type { Purpose } from './maintenance-dialog';
 
 const MaintenanceDialog = lazily(() => import('./maintenance-dialog'));
 
@@ -66,7 +66,7 @@ function Row({ cluster, rebuilds }: { cluster: ClusterOnHost; rebuilds: string |
   );
 }
 
-interface Props extends MaintenanceActions {
+interface Props {
   hostId: string;
   state: HostMaintenance;
 }
@@ -74,7 +74,7 @@ interface Props extends MaintenanceActions {
 /** The clusters on a host, with their maintenance. */
 export function MaintenancePanel({
   state: { name, address, clusters, mayChange },
-  ...rest
+  hostId,
 }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
@@ -122,7 +122,12 @@ export function MaintenancePanel({
         </p>
       ) : null}
       {purpose ? (
-        <MaintenanceDialog {...rest} name={name} purpose={purpose} onClose={() => setPurpose(undefined)} />
+        <MaintenanceDialog
+          hostId={hostId}
+          name={name}
+          purpose={purpose}
+          onClose={() => setPurpose(undefined)}
+        />
       ) : null}
     </Panel>
   );

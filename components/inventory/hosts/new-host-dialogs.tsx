@@ -10,13 +10,12 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { Inventory, NewHostActions } from './actions';
+import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
 import { AddHosts } from './add-hosts';
 import { HostKeys } from './host-keys';
 import { UnreadyHosts } from './unready-hosts';
 
 interface Props {
-  actions: NewHostActions;
   onAdded: ((hosts: [HostRow, ...HostRow[]]) => void) | undefined;
   onClose: () => void;
 }
@@ -29,7 +28,7 @@ const isReached = ({ hostKey, facts, lastError }: HostRow): boolean =>
   Boolean(hostKey && facts && !lastError);
 
 /** Asks for addresses and a login, then for the host keys, and stays open while a new host cannot be reached. */
-export function NewHostDialogs({ actions, onAdded, onClose }: Props): ReactNode {
+export function NewHostDialogs({ onAdded, onClose }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
   const [inventory, setInventory] = useState<Inventory>();
@@ -42,8 +41,8 @@ export function NewHostDialogs({ actions, onAdded, onClose }: Props): ReactNode 
     if (first) onAdded?.([first, ...others]);
     onClose();
   };
-  const loading = useAction(actions.inventory, { done: setInventory });
-  const settling = useAction(actions.inventory, {
+  const loading = useAction('getInventory', { done: setInventory });
+  const settling = useAction('getInventory', {
     done: (now) => {
       if (addedIn(now.initial).every(isReached)) return finish(now.initial);
       setInventory(now);
@@ -70,7 +69,6 @@ export function NewHostDialogs({ actions, onAdded, onClose }: Props): ReactNode 
             {inventory && ids.length === 0 ? (
               <AddHosts
                 credentials={credentials}
-                actions={actions}
                 jumps={mayRoute ? hosts : undefined}
                 done={(added) => {
                   setIds(added);
@@ -78,15 +76,10 @@ export function NewHostDialogs({ actions, onAdded, onClose }: Props): ReactNode 
                 }}
               />
             ) : null}
-            {isComparing ? <HostKeys ids={ids} hosts={hosts} actions={actions} done={settle} /> : null}
+            {isComparing ? <HostKeys ids={ids} hosts={hosts} done={settle} /> : null}
             {hasCompared ? (
               <div {...contained} className="flex flex-col gap-3">
-                <UnreadyHosts
-                  hosts={addedIn(hosts)}
-                  credentials={credentials}
-                  actions={actions}
-                  onChanged={settle}
-                />
+                <UnreadyHosts hosts={addedIn(hosts)} credentials={credentials} onChanged={settle} />
               </div>
             ) : null}
             {inventory || loading.error ? null : <Spinner label={t({ en: 'Loading…', zh: '正在加载…' })} />}

@@ -5,18 +5,14 @@ import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { useT } from '@/lib/core/i18n/client';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { NewHostActions } from './actions';
 
 const NewHostDialogs = lazily(async () => ({ default: (await import('./new-host-dialogs')).NewHostDialogs }));
 
-const Actions = createContext<NewHostActions | undefined>(undefined);
+const MayAdd = createContext(false);
 
-/** Lets the dialogs below it add hosts. `actions` is absent for users who may not. */
-export function NewHostProvider(props: {
-  actions: NewHostActions | undefined;
-  children: ReactNode;
-}): ReactNode {
-  return <Actions value={props.actions}>{props.children}</Actions>;
+/** Tells the dialogs below it whether the user may add hosts. */
+export function NewHostProvider(props: { mayAdd: boolean; children: ReactNode }): ReactNode {
+  return <MayAdd value={props.mayAdd}>{props.children}</MayAdd>;
 }
 
 interface Props {
@@ -29,15 +25,15 @@ interface Props {
 /** Adds hosts to Deck without leaving the form that needs them. */
 export function NewHostButton({ onAdded, children }: Props): ReactNode {
   const t = useT();
-  const actions = useContext(Actions);
+  const mayAdd = useContext(MayAdd);
   const [open, setOpen] = useState(false);
-  if (!actions) return children;
+  if (!mayAdd) return children;
   return (
     <div>
       <Button small onClick={() => setOpen(true)}>
         {t({ en: 'New host…', zh: '录入新主机…' })}
       </Button>
-      {open ? <NewHostDialogs actions={actions} onAdded={onAdded} onClose={() => setOpen(false)} /> : null}
+      {open ? <NewHostDialogs onAdded={onAdded} onClose={() => setOpen(false)} /> : null}
     </div>
   );
 }

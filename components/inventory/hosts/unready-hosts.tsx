@@ -29,7 +29,7 @@ export function UnreadyHosts({ hosts, consequence, ...props }: Props): ReactNode
   const t = useT();
   const { refresh } = useRouter();
   const { open, dialogs } = useCorrections(props);
-  const checking = useAction(props.actions.check, { done: props.onChanged ?? (() => refresh()) });
+  const checking = useAction('checkHosts', { done: props.onChanged ?? (() => refresh()) });
   const rejected = hosts.filter((host) => host.hostKey && hasWrongLogin(host));
   const unreachable = hosts.filter(
     ({ hostKey, lastError }) => lastError && (!hostKey || lastError.code === 'SSH-UNREACHABLE'),

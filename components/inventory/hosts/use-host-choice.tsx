@@ -10,7 +10,7 @@ import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { HostActions, Inventory } from './actions';
+import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
 import type { Asking } from './host-dialogs';
 import { hostsQuery } from './queries';
 import { UnreadyHosts } from './unready-hosts';
@@ -19,17 +19,12 @@ import { useCorrections } from './use-corrections';
 const AddHosts = lazily(async () => ({ default: (await import('./add-hosts')).AddHosts }));
 const HostDialogs = lazily(async () => ({ default: (await import('./host-dialogs')).HostDialogs }));
 
-/** Props for a page on which the user selects hosts and can add missing ones. */
-export interface ForHosts extends Inventory {
-  hostActions: HostActions;
-}
-
 /**
  * Returns the inventory, the selected hosts, and the controls that add to both: a button with its dialogs, and the
  * form for the first hosts. `kept` holds the selection if the caller stores it.
  */
 export function useHostChoice(
-  { initial, mayRoute, credentials, hostActions }: ForHosts,
+  { initial, mayRoute, credentials }: Inventory,
   proposed: (hosts: HostRow[]) => HostRow[],
   kept?: [ids: string[], set: (ids: string[]) => void],
 ) {
@@ -53,14 +48,13 @@ export function useHostChoice(
     setAsking(next);
   };
   const reload = () => client.invalidateQueries(hostsQuery);
-  const corrections = useCorrections({ credentials, actions: hostActions, onChanged: reload });
+  const corrections = useCorrections({ credentials, onChanged: reload });
   const addFirst = (lead: Text) => (
     <Panel className="max-w-2xl" title={t({ en: 'First add the servers', zh: '请先添加服务器' })}>
       <div className="flex flex-col gap-3 p-4">
         <p className="text-muted">{t(lead)}</p>
         <AddHosts
           credentials={credentials}
-          actions={hostActions}
           jumps={mayRoute ? hosts : undefined}
           done={(ids) => {
             void reload();
@@ -77,7 +71,6 @@ export function useHostChoice(
       hosts={hosts}
       mayRoute={mayRoute}
       credentials={credentials}
-      actions={hostActions}
       onChanged={() => {
         void reload();
         // The server says which credentials work.
@@ -95,7 +88,6 @@ export function useHostChoice(
     <UnreadyHosts
       hosts={hosts.filter(({ id }) => chosen.includes(id))}
       credentials={credentials}
-      actions={hostActions}
       onChanged={reload}
     />
   );

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -12,14 +12,13 @@ import { UploadForm } from './upload-form';
 export interface ForImages {
   /** Where hosts pull images that are named by their tags. */
   repository: string;
-  registerImage: Action<{ image: string }, string>;
 }
 
 /** Adds an image by tag, for hosts to pull, or by uploading a saved one. */
-export function AddImage({ repository, registerImage, done }: ForImages & { done: (id: string) => void }) {
+export function AddImage({ repository, done }: ForImages & { done: (id: string) => void }) {
   const t = useT();
   const [image, setImage] = useState('');
-  const { run, busy, error } = useAction(registerImage, { done });
+  const { run, busy, error } = useAction('registerImage', { done: ({ id }) => done(id) });
   return (
     <div className="grid gap-6 p-4 md:grid-cols-2">
       <Form className="flex flex-col items-start gap-3" onSubmit={() => run({ image })}>

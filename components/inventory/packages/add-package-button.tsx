@@ -6,12 +6,11 @@ import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { Radios } from '@/components/ui/radios';
 import { useT } from '@/lib/core/i18n/client';
 import { AddImage, type ForImages } from './add-image';
-import { AddPackage, type Register } from './add-package';
+import { AddPackage } from './add-package';
 
 export interface ForPackages extends ForImages {
   /** Where hosts download a version from. */
   base: string;
-  register: Register;
 }
 
 const kinds = {
@@ -19,7 +18,7 @@ const kinds = {
   image: { en: 'Container image', zh: '容器镜像' },
 };
 
-function Forms({ base, register, ...forImages }: ForPackages): ReactNode {
+function Forms({ base, repository }: ForPackages): ReactNode {
   const t = useT();
   const router = useRouter();
   const close = useCloseDialog();
@@ -35,9 +34,9 @@ function Forms({ base, register, ...forImages }: ForPackages): ReactNode {
         <Radios name="kind" words={kinds} value={kind} onChange={setKind} />
       </fieldset>
       {kind === 'server' ? (
-        <AddPackage base={base} register={register} done={done} />
+        <AddPackage base={base} done={done} />
       ) : (
-        <AddImage {...forImages} done={done} />
+        <AddImage repository={repository} done={done} />
       )}
     </div>
   );

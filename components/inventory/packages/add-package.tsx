@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
@@ -9,20 +9,17 @@ import { Form } from '@/components/ui/form';
 import { useT } from '@/lib/core/i18n/client';
 import { UploadForm } from './upload-form';
 
-export type Register = Action<{ version: string; arch: 'x86_64' | 'aarch64' }, string>;
-
 interface Props {
   base: string;
-  register: Register;
   done: (id: string) => void;
 }
 
 /** The two ways to add a package: upload a zip, or specify a version for the hosts to download. */
-export function AddPackage({ base, register, done }: Props) {
+export function AddPackage({ base, done }: Props) {
   const t = useT();
   const [version, setVersion] = useState('');
   const [arch, setArch] = useState<'x86_64' | 'aarch64'>('x86_64');
-  const { run, busy, error } = useAction(register, { done });
+  const { run, busy, error } = useAction('registerDownload', { done: ({ id }) => done(id) });
   return (
     <div className="grid gap-6 p-4 md:grid-cols-2">
       <UploadForm kind="zip" done={done} />

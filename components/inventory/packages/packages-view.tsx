@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -19,10 +19,9 @@ import { AddPackageButton, type ForPackages } from './add-package-button';
 interface Props extends ForPackages {
   packages: PackageRow[];
   mayOperate: boolean;
-  remove: Action<{ id: string }, void>;
 }
 
-export function PackagesView({ packages, mayOperate, remove, ...forPackages }: Props): ReactNode {
+export function PackagesView({ packages, mayOperate, ...forPackages }: Props): ReactNode {
   const t = useT();
   const [removing, setRemoving] = useState<PackageRow>();
   const { shown, search, footer } = useShortList(packages, {
@@ -82,7 +81,7 @@ export function PackagesView({ packages, mayOperate, remove, ...forPackages }: P
       </Panel>
       <RemoveDialog
         row={removing}
-        remove={remove}
+        remove={({ id }) => send('deletePackage', { packageId: id })}
         onClose={() => setRemoving(undefined)}
         title={{ en: 'Remove package', zh: '删除安装包' }}
         success={{ en: 'Package removed.', zh: '安装包已删除。' }}

@@ -2,6 +2,7 @@
 
 import { Upload } from 'lucide-react';
 import { useRef } from 'react';
+import { addressOf } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Progress } from '@/components/ui/progress';
@@ -42,14 +43,17 @@ const files = {
 interface Props {
   kind: keyof typeof files;
   done: (id: string) => void;
-  address?: string;
+  /** The cluster that a plugin, module or script is for. */
+  clusterId?: string;
 }
 
 /** Sends a package, an image or a plugin to Deck. */
-export function UploadForm({ kind, done, address }: Props) {
+export function UploadForm({ kind, done, clusterId }: Props) {
   const t = useT();
   const input = useRef<HTMLInputElement>(null);
-  const upload = useUpload(done, address);
+  const upload = useUpload(done, (name) =>
+    clusterId ? addressOf('uploadPluginFile', { clusterId, name }) : addressOf('uploadPackage', { name }),
+  );
   const { accept, about, choose, ...words } = files[kind];
   const title = t(words.title);
   return (

@@ -31,7 +31,7 @@ function answerOf(xhr: XMLHttpRequest): { id?: string; error?: ShownError } {
 }
 
 /** Sends a file as a raw request body with progress (fetch cannot report how much was sent). */
-export function useUpload(done: (id: string) => void, address = '/api/packages/upload') {
+export function useUpload(done: (id: string) => void, addressFor: (name: string) => string) {
   const [state, setState] = useState<UploadState>();
   const [error, setError] = useState<ShownError>();
   const current = useRef<XMLHttpRequest>(null);
@@ -53,12 +53,12 @@ export function useUpload(done: (id: string) => void, address = '/api/packages/u
       if (xhr.status === 200 && answer.id) done(answer.id);
       else if (answer.error) setError(answer.error);
       else
-        import('@/components/form/gateway-error').then(
+        import('@/lib/core/http/gateway-error').then(
           ({ gatewayError }) => setError(gatewayError(xhr.status) ?? lost),
           () => setError(lost),
         );
     };
-    xhr.open('POST', `${address}?name=${encodeURIComponent(file.name)}`);
+    xhr.open('POST', addressFor(file.name));
     xhr.setRequestHeader('content-type', 'application/zip');
     xhr.send(file);
   };

@@ -50,7 +50,6 @@ const choices = [
 export function ClusterActions({
   id,
   name,
-  remove,
   mayRemove,
   mayDestroy,
   mayRescan,
@@ -110,9 +109,7 @@ export function ClusterActions({
             </Button>
           ))}
       </Menu>
-      {choice === 'remove' ? (
-        <DeleteClusterDialog id={id} name={name} remove={remove} onClose={close} />
-      ) : null}
+      {choice === 'remove' ? <DeleteClusterDialog id={id} name={name} onClose={close} /> : null}
       {choice === 'destroy' ? <DestroyDialog clusterId={id} kind={choice} onClose={close} /> : null}
       {choice === 'rescan' ? <RescanDialog clusterId={id} onClose={close} /> : null}
       {choice === 'recover' ? <RecoverDialog clusterId={id} onClose={close} /> : null}

@@ -3,7 +3,7 @@
 import { RefreshCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { shownError, unanswered, useRead } from '@/components/form/requests';
+import { shownError, unanswered, useRequest } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -104,11 +104,7 @@ interface Props {
 export function CommandsPanel({ clusterId, mayOperate, mayEdit }: Props) {
   const t = useT();
   const [edited, setEdited] = useState<NodeLaunchView>();
-  const { data, error, isFetching, refetch } = useRead<{ nodes: NodeLaunchView[] }>(
-    ['launchers', clusterId],
-    `/api/clusters/${clusterId}/launchers`,
-    { retry: 0 },
-  );
+  const { data, error, isFetching, refetch } = useRequest('getLaunchers', { clusterId }, { retry: 0 });
   // Most clusters need nothing here.
   const matters = Boolean(error || data?.nodes.some((node) => node.commands || isBlocked(node)));
   return (

@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -11,20 +11,19 @@ import ForgottenBackups from './forgotten-backups';
 interface Props {
   id: string;
   name: string;
-  remove: Action<{ id: string; typed: string }, void>;
   onClose: () => void;
 }
 
 /** Asks the user to type the cluster's name before it is removed from Deck. */
-export default function DeleteClusterDialog({ id, name, remove, onClose }: Props): ReactNode {
+export default function DeleteClusterDialog({ id, name, onClose }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
-  const removal = useAction(remove, { done: () => router.push('/clusters') });
+  const removal = useAction('deleteCluster', { done: () => router.push('/clusters') });
   return (
     <ConfirmDialog
       open
       onClose={onClose}
-      onConfirm={(typed) => removal.run({ id, typed })}
+      onConfirm={(typed) => removal.run({ clusterId: id, confirm: typed })}
       busy={removal.busy}
       typed={name}
       title={t({ en: 'Remove this cluster from Deck?', zh: '从 Deck 移除该集群？' })}

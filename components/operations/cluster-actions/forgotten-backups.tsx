@@ -1,17 +1,15 @@
 'use client';
 
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { shownError, useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import type { DependentBackups } from '@/lib/operations/shared/dependent-backups';
 
 function Losses({ clusterId }: { clusterId: string }) {
   const t = useT();
-  const address = `/api/clusters/${clusterId}/backups-at-stake`;
-  const { data, error } = useRead<DependentBackups>(['backups-at-stake', clusterId], address, { gcTime: 0 });
+  const { data, error } = useRequest('getBackupsAtStake', { clusterId }, { gcTime: 0 });
   if (error) return <ErrorNotice error={shownError(error)} />;
   if (!data || data.policies.length + data.locations.length === 0) return null;
   const { policies, locations } = data;

@@ -2,35 +2,32 @@
 
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { ConfirmAccountInput } from '@/lib/cluster/installations/sessions/confirm-account';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
-import type { Save } from './save';
 
 interface Props {
   cluster: ClusterView;
-  save: Save;
-  /** Absent for users who may not confirm addresses for a password that they do not know. */
-  confirm?: Action<ConfirmAccountInput, void> | undefined;
+  /** Whether the user may confirm addresses for a password that they do not know. */
+  mayConfirm: boolean;
   actions?: ReactNode;
   /** Ends the explanation. */
   note?: string;
 }
 
 /** The account with which Deck signs in to the cluster's own nodes. */
-export function AccountPanel({ cluster, save, confirm, actions, note }: Props) {
+export function AccountPanel({ cluster, mayConfirm, actions, note }: Props) {
   const t = useT();
   const router = useRouter();
   const [user, setUser] = useState(cluster.consoleUser);
   const [password, setPassword] = useState('');
-  const saving = useAction(save, {
+  const saving = useAction('updateDraft', {
     success: { en: 'Account saved.', zh: '账户已保存。' },
     done: () => {
       setPassword('');
@@ -43,7 +40,7 @@ export function AccountPanel({ cluster, save, confirm, actions, note }: Props) {
         className="flex flex-wrap items-end gap-3 p-4"
         onSubmit={() =>
           saving.run({
-            id: cluster.id,
+            clusterId: cluster.id,
             revision: cluster.revision,
             consoleUser: user,
             consolePassword: password,
@@ -64,7 +61,7 @@ export function AccountPanel({ cluster, save, confirm, actions, note }: Props) {
         </p>
         {cluster.unconfirmed.length > 0 ? (
           <div className="w-full">
-            <Unconfirmed cluster={cluster} confirm={confirm} />
+            <Unconfirmed cluster={cluster} mayConfirm={mayConfirm} />
           </div>
         ) : null}
         <TextField
@@ -101,11 +98,11 @@ export function AccountPanel({ cluster, save, confirm, actions, note }: Props) {
 }
 
 /** Shown when nodes have addresses that are not confirmed for the stored password. */
-function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
+function Unconfirmed({ cluster, mayConfirm }: Pick<Props, 'cluster' | 'mayConfirm'>) {
   const t = useT();
   const router = useRouter();
   const { id: clusterId, consoleUser, unconfirmed: addresses } = cluster;
-  const confirming = useAction(confirm ?? (() => Promise.reject()), {
+  const confirming = useAction('confirmAccountAddresses', {
     success: { en: 'Addresses confirmed.', zh: '地址已确认。' },
     done: () => router.refresh(),
   });
@@ -117,14 +114,14 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
         zh: `以下地址尚未确认，Deck 不会向其发送已保存的 DolphinDB 账户 ${consoleUser} 的密码：${addresses.join('、')}。`,
       })}
       action={
-        confirm ? (
+        mayConfirm ? (
           <Button small busy={confirming.busy} onClick={() => confirming.run({ clusterId, addresses })}>
             {t({ en: 'Confirm', zh: '确认' })}
           </Button>
         ) : undefined
       }
     >
-      {confirm
+      {mayConfirm
         ? t({
             en: 'These node addresses are new. Confirming them lets Deck send the stored password to them, so confirm only if they belong to this cluster.',
             zh: '这些是新的节点地址。确认后，Deck 即可向其发送已保存的密码，请先核实它们属于本集群。',

@@ -2,6 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useMemo } from 'react';
+import { post } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
 import { LayoutPicture } from '@/components/monitoring/picture/layout-picture';
 import { Badge } from '@/components/ui/badge';
@@ -12,14 +13,12 @@ import { lazily } from '@/components/ui/lazily';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { mergeFindings } from '@/lib/core/merge-findings';
 import { counted } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DraftCheck } from '@/lib/operations/deploy/check-draft';
 import type { Stored } from '@/lib/operations/deploy/wizard-edits';
-import type { Save } from './save';
 import { SettingsEditor } from './settings-editor';
 import { alreadyDeployed, whyNotSave } from './why-not-save';
 import { useDraftPart, useSaveOnNext } from './wizard-edits';
@@ -36,16 +35,15 @@ const OvertakenNotice = lazily(async () => ({
 interface Props {
   cluster: ClusterView;
   initialCheck: DraftCheck;
-  save: Save;
 }
 
 async function check(clusterId: string, spec: ClusterSpec, signal: AbortSignal): Promise<DraftCheck> {
   // Debounce, so that typing does not send a request per keystroke.
   await new Promise((resolve) => setTimeout(resolve, 250));
-  return fetchJson<DraftCheck>(`/api/clusters/${clusterId}/lint`, { body: { spec }, signal });
+  return post('lintDraft', { clusterId, spec }, signal);
 }
 
-export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
+export function ConfigurationEditor({ cluster, initialCheck }: Props) {
   const t = useT();
   const stored = useMemo(
     (): Stored<'configuration'> => ({ revision: cluster.revision, value: cluster.spec }),
@@ -54,7 +52,7 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
   const draft = useDraftPart('configuration', stored);
   const { value: spec, change, isUnsaved } = draft;
   const typed = useDeferredValue(spec);
-  const saving = useAction(save, {
+  const saving = useAction('updateDraft', {
     done: (revision): void => {
       draft.saved(spec, revision);
       leaving.done();
@@ -69,7 +67,7 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
   });
   const shown = data ?? initialCheck;
   const why = whyNotSave(cluster, { ...draft, isUnsaved }, shown.problems.length > 0);
-  const submit = () => saving.run({ id: cluster.id, revision: draft.revision, spec });
+  const submit = () => saving.run({ clusterId: cluster.id, revision: draft.revision, spec });
   const leaving = useSaveOnNext(why ? undefined : () => saving.busy || submit());
   const moveToFreePorts = async (): Promise<void> => {
     const { withoutClashes } = await import('@/lib/core/topology/claims');

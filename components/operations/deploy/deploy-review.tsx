@@ -1,6 +1,7 @@
 'use client';
 
 import { type ReactNode, useEffect, useState } from 'react';
+import { addressOf } from '@/components/form/requests';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { buttonClass } from '@/components/ui/button';
 import type { Dialog } from '@/components/ui/dialog';
@@ -41,7 +42,7 @@ export default function DeployReview({ clusterId, until, rules, verb, frame, onC
   useEffect(() => {
     if (rulesKey) keep({ rulesKey, password, options });
   }, [keep, rulesKey, password, options]);
-  const query = new URLSearchParams({ until, ...(options && { declined: Object.keys(options).join() }) });
+  const declined = options && Object.keys(options).join();
   return (
     <OperationDialog
       kind="deploy"
@@ -51,7 +52,11 @@ export default function DeployReview({ clusterId, until, rules, verb, frame, onC
       verb={verb}
       {...(frame && { frame })}
       tools={
-        <a className={buttonClass('plain', true)} href={`/api/clusters/${clusterId}/plan?${query}`} download>
+        <a
+          className={buttonClass('plain', true)}
+          href={addressOf('downloadDeployScript', { clusterId, until, declined })}
+          download
+        >
           {t({ en: 'Download as shell script', zh: '导出为脚本' })}
         </a>
       }

@@ -3,7 +3,6 @@
 import { dequal } from 'dequal/lite';
 import { useMemo, useRef, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
-import type { ForCorrections } from '@/components/inventory/hosts/correction-dialogs';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
 import { useCorrections } from '@/components/inventory/hosts/use-corrections';
@@ -16,11 +15,11 @@ import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { nodesOn } from '@/lib/core/topology/nodes';
+import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { PackageRow } from '@/lib/inventory/packages/schemas';
 import { type DownloadChoice, type Stored, withProposed } from '@/lib/operations/deploy/wizard-edits';
 import { type ForPackages, PackagePanel } from './package-panel';
-import type { Save } from './save';
 import { StaleDraftNotice } from './stale-draft-notice';
 import { whyNotSave } from './why-not-save';
 import { useDraftPart, useSaveOnNext } from './wizard-edits';
@@ -29,8 +28,7 @@ interface Props extends ForPackages {
   cluster: ClusterView;
   packages: PackageRow[];
   hosts: HostRow[];
-  forHosts: ForCorrections;
-  save: Save;
+  credentials: CredentialChoice[];
 }
 
 const dirPattern = /^(\/[A-Za-z0-9._-]+)+$/;
@@ -71,14 +69,14 @@ function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
   };
 }
 
-export function DownloadForm({ cluster, packages, hosts, forHosts, save, ...forPackages }: Props) {
+export function DownloadForm({ cluster, packages, hosts, credentials, ...forPackages }: Props) {
   const t = useT();
   const draft = useChoice({ cluster, packages });
   const { change, inContainers } = draft;
   const { packageId, installDir, hostIds } = draft.value;
-  const corrections = useCorrections({ ...forHosts, draftId: cluster.id });
+  const corrections = useCorrections({ credentials, draftId: cluster.id });
   const sent = useRef(draft.value);
-  const saving = useAction(save, {
+  const saving = useAction('updateDraft', {
     done: (revision): void => {
       draft.saved(sent.current, revision);
       leaving.done();
@@ -88,7 +86,13 @@ export function DownloadForm({ cluster, packages, hosts, forHosts, save, ...forP
   const submit = (choice: DownloadChoice) => {
     sent.current = choice;
     const { packageId, ...others } = choice;
-    saving.run({ id: cluster.id, revision: draft.revision, ...others, ...(packageId && { packageId }) });
+    saving.run({
+      clusterId: cluster.id,
+      revision: draft.revision,
+      wizard: true,
+      ...others,
+      ...(packageId && { packageId }),
+    });
   };
   const badDir = !dirPattern.test(installDir);
   const why = whyNotSave(cluster, draft, badDir || hostIds.length === 0 || (inContainers && !packageId));

@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useAction } from '@/components/form/use-action';
-import { type AddLicence, useLicenceUpload } from '@/components/operations/licence/use-licence-upload';
+import { useLicenceUpload } from '@/components/operations/licence/use-licence-upload';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -16,7 +16,6 @@ import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { LicenceRow } from '@/lib/inventory/licences/licences';
 import type { Licence } from '@/lib/inventory/licences/parse';
-import type { Save } from './save';
 
 interface Props {
   cluster: ClusterView;
@@ -24,19 +23,17 @@ interface Props {
   /** The licence inside the draft's package. */
   offered: Licence | undefined;
   findings: Finding[];
-  add: AddLicence;
-  save: Save;
 }
 
-export function LicenceForm({ cluster, licences, offered, findings, add, save }: Props) {
+export function LicenceForm({ cluster, licences, offered, findings }: Props) {
   const t = useT();
   const router = useRouter();
-  const choosing = useAction(save, {
+  const choosing = useAction('updateDraft', {
     done: () => router.refresh(),
   });
   const choose = (licenceId: string | undefined) =>
     choosing.run({
-      id: cluster.id,
+      clusterId: cluster.id,
       revision: cluster.revision,
       ...(licenceId ? { licenceId } : { packageLicence: true }),
     });
@@ -52,7 +49,7 @@ export function LicenceForm({ cluster, licences, offered, findings, add, save }:
           ...licences,
         ]
       : licences.filter(({ id }) => !cluster.deployed || id === cluster.licenceId);
-  const upload = useLicenceUpload(add, choose, true);
+  const upload = useLicenceUpload(choose, true);
   return (
     <Panel
       title={t({ en: 'Licences', zh: '授权许可' })}

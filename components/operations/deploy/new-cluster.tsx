@@ -1,25 +1,22 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { useTabState } from '@/components/form/use-tab-state';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
-import { type ForHosts, useHostChoice } from '@/components/inventory/hosts/use-host-choice';
+import { useHostChoice } from '@/components/inventory/hosts/use-host-choice';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-
-interface Props extends ForHosts {
-  create: Action<{ name: string; hostIds: string[]; standalone?: boolean }, string>;
-}
+import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
 
 const empty = { name: '', hostIds: [] as string[], wantsStandalone: false };
 
 /** Names a cluster and selects its hosts. The first hosts can be added here. */
-export function NewCluster({ create, ...forHosts }: Props) {
+export function NewCluster(forHosts: Inventory) {
   const t = useT();
   const router = useRouter();
   const { value, update } = useTabState('deck-new-cluster', empty);
@@ -31,7 +28,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
     [value.hostIds, (hostIds) => set({ hostIds })],
   );
   const standalone = wantsStandalone && chosen.length === 1;
-  const { run, busy, error } = useAction(create, {
+  const { run, busy, error } = useAction('createDraft', {
     done: (id) => {
       router.push(`/clusters/new/${id}/download`);
       update(() => empty);
@@ -48,7 +45,12 @@ export function NewCluster({ create, ...forHosts }: Props) {
         <Form
           className="flex max-w-3xl flex-col gap-4"
           onSubmit={() =>
-            run({ name, standalone, hostIds: hosts.filter((h) => chosen.includes(h.id)).map((h) => h.id) })
+            run({
+              wizard: true,
+              name,
+              standalone,
+              hostIds: hosts.filter((h) => chosen.includes(h.id)).map((h) => h.id),
+            })
           }
         >
           <TextField

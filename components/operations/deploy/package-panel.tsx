@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { ForImages } from '@/components/inventory/packages/add-image';
-import { AddPackage, type Register } from '@/components/inventory/packages/add-package';
+import { AddPackage } from '@/components/inventory/packages/add-package';
 import { Button } from '@/components/ui/button';
 import { SelectField } from '@/components/ui/field';
 import { lazily } from '@/components/ui/lazily';
@@ -19,7 +19,6 @@ const AddImage = lazily(async () => ({
 
 export interface ForPackages extends ForImages {
   base: string;
-  register: Register;
 }
 
 interface Props extends ForPackages {
@@ -100,7 +99,7 @@ function useLabel() {
 
 /** Selects the package or image that nodes run from. A new one can be added here. */
 export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen, onChoose, ...rest }: Props) {
-  const { onAdded, base, register, repository, registerImage } = rest;
+  const { onAdded, base, repository } = rest;
   const t = useT();
   const router = useRouter();
   const labelOf = useLabel();
@@ -153,10 +152,8 @@ export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen,
           </SelectField>
         ) : null}
       </div>
-      {isAdding && inContainers ? (
-        <AddImage repository={repository} registerImage={registerImage} done={done} />
-      ) : null}
-      {isAdding && !inContainers ? <AddPackage base={base} register={register} done={done} /> : null}
+      {isAdding && inContainers ? <AddImage repository={repository} done={done} /> : null}
+      {isAdding && !inContainers ? <AddPackage base={base} done={done} /> : null}
     </Panel>
   );
 }

@@ -2,12 +2,11 @@
 
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { Form } from '@/components/ui/form';
-import type { RenewAccountInput } from '@/lib/cluster/installations/sessions/renew-account';
 import { madePassword, type PasswordRules } from '@/lib/cluster/records/password';
 import { useT } from '@/lib/core/i18n/client';
 import { type NewSecret, PasswordField } from './password-field';
@@ -16,7 +15,6 @@ export interface PasswordProps {
   clusterId: string;
   user: string;
   rules: PasswordRules;
-  renew: Action<RenewAccountInput, void>;
 }
 
 /** Changes the password of Deck's account. */
@@ -24,13 +22,12 @@ export default function PasswordDialog({
   clusterId,
   user,
   rules,
-  renew,
   onClose,
 }: PasswordProps & { onClose: () => void }): ReactNode {
   const t = useT();
   const router = useRouter();
   const [password, setPassword] = useState<NewSecret>(() => ({ value: madePassword(rules), isSaved: false }));
-  const { run, busy, error } = useAction(renew, {
+  const { run, busy, error } = useAction('renewAccountPassword', {
     success: { en: 'Password changed.', zh: '密码已修改。' },
     done: () => {
       onClose();

@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { type Action, send, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
@@ -20,18 +20,17 @@ interface Props {
   error: ShownError | undefined;
   busy: boolean;
   again: () => void;
-  fix: Action<{ clusterId: string; address: string; fix: string }, void>;
 }
 
 /** The result of the checks for this specific plan on all hosts, and between the hosts. */
-export function PreCheckPanel({ clusterId, report, error, busy, again, fix }: Props): ReactNode {
+export function PreCheckPanel({ clusterId, report, error, busy, again }: Props): ReactNode {
   const t = useT();
   const all = report?.findings ?? [];
   // A row stands for all hosts with that finding, so its fix applies to each.
-  const fixEverywhere: Action<Finding, void> = async (row) => {
+  const fixEverywhere: Action<Finding, unknown> = async (row) => {
     for (const { host, fix: name, rule } of all) {
       if (!host || !name || name !== row.fix || rule !== row.rule) continue;
-      const result = await fix({ clusterId, address: host, fix: name });
+      const result = await send('fixDraftHost', { clusterId, address: host, fix: name });
       if (!result.ok) return result;
     }
     return { ok: true, data: undefined };

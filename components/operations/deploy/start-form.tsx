@@ -2,8 +2,8 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
-import type { ComponentProps, JSX, ReactNode } from 'react';
-import type { Action } from '@/components/form/use-action';
+import type { JSX, ReactNode } from 'react';
+import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { LeaveLabel } from '@/components/ui/dialog-footer';
 import { offline } from '@/components/ui/error-notice';
@@ -11,7 +11,6 @@ import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
 import type { PasswordRules } from '@/lib/cluster/records/password';
 import { useT } from '@/lib/core/i18n/client';
-import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
 import { draftSteps, type WizardSlug } from '@/lib/operations/deploy/wizard-steps';
 import { PreCheckPanel } from './pre-check-panel';
 import { deployVerb } from './run-step';
@@ -20,12 +19,12 @@ import { useWizardEdits } from './wizard-edits';
 
 const DeployReview = lazily(() => import('./deploy-review'));
 
-interface Props extends Pick<ComponentProps<typeof PreCheckPanel>, 'clusterId' | 'fix'> {
+interface Props {
+  clusterId: string;
   /** Changes when the draft needs a new review. */
   draftKey: string;
   settled: WizardSlug[];
   rules: PasswordRules;
-  check: Action<{ id: string }, PreCheckReport>;
   accounts: ReactNode;
   /** Replaces the review while an earlier step is incomplete or not saved. */
   notReady: ReactNode;
@@ -40,23 +39,22 @@ const onPage = ({ title, children }: { title: ReactNode; children: ReactNode }):
 );
 
 /** Step 4 of a draft: the host checks, then the review with its password and options. */
-export function StartForm({
-  draftKey,
-  settled,
-  rules,
-  check,
-  accounts,
-  notReady,
-  ...forChecks
-}: Props): ReactNode {
-  const { clusterId } = forChecks;
+export function StartForm({ draftKey, settled, rules, accounts, notReady, clusterId }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
   const { unsaved } = useWizardEdits();
   // Not `useAction`: its transition would hold back every link until the slowest host has answered.
   const { data, dataUpdatedAt, isFetching, refetch } = useQuery({
     queryKey: ['pre-check', clusterId],
-    queryFn: () => check({ id: clusterId }).catch(() => ({ ok: false as const, error: offline })),
+    async queryFn() {
+      const result = await send('preCheckDraft', { clusterId }).catch(() => ({
+        ok: false as const,
+        error: offline,
+      }));
+      // The page still names the hosts that Deck could not reach.
+      if (result.ok && result.data.hasRecovered) router.refresh();
+      return result;
+    },
     staleTime: 0,
     gcTime: 0,
     networkMode: 'always',
@@ -65,7 +63,7 @@ export function StartForm({
   return (
     <>
       <PreCheckPanel
-        {...forChecks}
+        clusterId={clusterId}
         report={data?.ok ? data.data : undefined}
         error={data?.ok ? undefined : data?.error}
         busy={isFetching}

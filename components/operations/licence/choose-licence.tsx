@@ -4,19 +4,18 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { LicenceRow } from '@/lib/inventory/licences/licences';
-import { type AddLicence, useLicenceUpload } from './use-licence-upload';
+import { useLicenceUpload } from './use-licence-upload';
 
 interface Props {
   licences: LicenceRow[];
   chosen: string;
-  add: AddLicence;
   onChoose: (licenceId: string) => void;
 }
 
 /** Selects a stored licence or uploads a file. */
-export function ChooseLicence({ licences, chosen, add, onChoose }: Props) {
+export function ChooseLicence({ licences, chosen, onChoose }: Props) {
   const t = useT();
-  const { button, input, error } = useLicenceUpload(add, onChoose);
+  const { button, input, error } = useLicenceUpload(onChoose);
   const known = licences.some(({ id }) => id === chosen);
   return (
     <div className="flex flex-col gap-2">

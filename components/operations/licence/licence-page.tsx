@@ -2,8 +2,8 @@
 
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
-import { shownError, unanswered, useRead } from '@/components/form/requests';
-import { type Action, useAction } from '@/components/form/use-action';
+import { shownError, unanswered, useRequest } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
@@ -13,12 +13,10 @@ import { Spinner } from '@/components/ui/spinner';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
 import type { LicenceRow } from '@/lib/inventory/licences/licences';
-import type { ClusterLicences } from '@/lib/operations/licence/view';
 import { Findings } from './findings';
 import { HostLicences, type KeptChoice } from './host-licences';
 import { NodeLicences } from './node-licences';
 import { Terms } from './terms';
-import type { AddLicence } from './use-licence-upload';
 
 const ReplaceDialog = lazily(async () => ({ default: (await import('./replace-dialog')).ReplaceDialog }));
 
@@ -27,23 +25,16 @@ interface Props {
   mayOperate: boolean;
   licences: LicenceRow[];
   /** Returns the id of the stored licence. */
-  add: AddLicence;
-  /** Returns the id of the stored licence. */
-  storeKept: Action<KeptChoice & { clusterId: string }, string>;
 }
 
 /** A cluster's licences: those loaded by nodes, those stored on hosts, and their replacement. */
-export function LicencePage({ clusterId, mayOperate, licences, add, storeKept }: Props) {
+export function LicencePage({ clusterId, mayOperate, licences }: Props) {
   const t = useT();
   const zone = useZone();
   // A licence id, or '' for one that is yet to be chosen.
   const [chosen, setChosen] = useState<string>();
-  const { data, error, isFetching, refetch } = useRead<ClusterLicences>(
-    ['licence', clusterId],
-    `/api/clusters/${clusterId}/licence`,
-    { retry: 0 },
-  );
-  const keeping = useAction(storeKept, { done: setChosen });
+  const { data, error, isFetching, refetch } = useRequest('getLicenceFiles', { clusterId }, { retry: 0 });
+  const keeping = useAction('storeKeptLicence', { done: ({ licenceId }) => setChosen(licenceId) });
   const terms = data?.nodes.find(({ loaded, differs }) => loaded && !differs)?.loaded;
   const daysLeft = data && terms && licenceDaysLeft(terms.expiration, new Date(data.at), zone);
   return (
@@ -108,7 +99,6 @@ export function LicencePage({ clusterId, mayOperate, licences, add, storeKept }:
         <ReplaceDialog
           clusterId={clusterId}
           licences={licences}
-          add={add}
           initial={chosen}
           onClose={() => setChosen(undefined)}
         />

@@ -9,12 +9,10 @@ import type { InputOf } from '@/lib/registry/kinds';
 import { ChooseLicence } from './choose-licence';
 import { CompareTerms } from './compare-terms';
 import { Prediction } from './prediction';
-import type { AddLicence } from './use-licence-upload';
 
 interface Props {
   clusterId: string;
   licences: LicenceRow[];
-  add: AddLicence;
   /** Id of a stored licence, or empty when one is yet to be chosen. */
   initial: string;
   onClose: () => void;
@@ -33,7 +31,7 @@ const restarts = {
 };
 
 /** Selects a licence, shows how each node would handle it, and starts the run. Mount it to open it. */
-export function ReplaceDialog({ clusterId, licences, add, initial, onClose }: Props) {
+export function ReplaceDialog({ clusterId, licences, initial, onClose }: Props) {
   const t = useT();
   const [licenceId, setLicenceId] = useState(initial);
   const [restart, setRestart] = useState<InputOf<'licence'>['restart']>('rolling');
@@ -43,7 +41,7 @@ export function ReplaceDialog({ clusterId, licences, add, initial, onClose }: Pr
       input={licenceId ? { clusterId, licenceId, restart } : undefined}
       title={t({ en: 'Replace the licence', zh: '更换授权许可' })}
       verb={{ en: 'Replace', zh: '更换' }}
-      form={<ChooseLicence licences={licences} chosen={licenceId} add={add} onChoose={setLicenceId} />}
+      form={<ChooseLicence licences={licences} chosen={licenceId} onChoose={setLicenceId} />}
       onClose={onClose}
     >
       {({ candidate, running, prediction, canRoll }) => (

@@ -2,14 +2,12 @@
 
 import { FileKey2 } from 'lucide-react';
 import { useRef } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Larger than any licence. A larger file is truncated, and the server reports it as invalid. */
 const MAX_BYTES = 120_000;
-
-export type AddLicence = Action<{ fileName: string; base64: string }, string>;
 
 function toBase64(bytes: Uint8Array): string {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
@@ -19,14 +17,14 @@ function toBase64(bytes: Uint8Array): string {
  * Returns the controls for uploading a licence file: the button, its hidden file input, and the last error. `done`
  * receives the stored licence's id.
  */
-export function useLicenceUpload(add: AddLicence, done: (licenceId: string) => void, small = false) {
+export function useLicenceUpload(done: (licenceId: string) => void, small = false) {
   const t = useT();
   const input = useRef<HTMLInputElement>(null);
-  const { run, busy, error } = useAction(add, { done });
+  const { run, busy, error } = useAction('addLicence', { done });
   const label = t({ en: 'Upload dolphindb.lic', zh: '上传 dolphindb.lic' });
   const read = async (file: File) =>
     run({
-      fileName: file.name,
+      name: file.name,
       base64: toBase64(new Uint8Array(await file.slice(0, MAX_BYTES).arrayBuffer())),
     });
   return {

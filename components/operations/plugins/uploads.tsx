@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { UploadForm } from '@/components/inventory/packages/upload-form';
 import { Button } from '@/components/ui/button';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
@@ -39,7 +39,6 @@ interface Props {
   clusterId: string;
   files: PluginFile[];
   mayInstall: boolean;
-  remove: Action<{ id: string }, void>;
 }
 
 function PluginUpload({ clusterId }: { clusterId: string }): ReactNode {
@@ -49,11 +48,11 @@ function PluginUpload({ clusterId }: { clusterId: string }): ReactNode {
     close();
     router.refresh();
   };
-  return <UploadForm kind="plugin" address={`/api/clusters/${clusterId}/plugins/upload`} done={done} />;
+  return <UploadForm kind="plugin" clusterId={clusterId} done={done} />;
 }
 
 /** The files that Deck can install on this cluster. */
-export function Uploads({ clusterId, files, mayInstall, remove }: Props) {
+export function Uploads({ clusterId, files, mayInstall }: Props) {
   const t = useT();
   const router = useRouter();
   const [installing, setInstalling] = useState<PluginFile>();
@@ -137,7 +136,7 @@ export function Uploads({ clusterId, files, mayInstall, remove }: Props) {
       ) : null}
       <RemoveDialog
         row={removing}
-        remove={remove}
+        remove={({ id }) => send('deletePluginFile', { fileId: id })}
         title={{
           en: `Remove ${removing?.fileName ?? ''} from Deck?`,
           zh: `从 Deck 删除 ${removing?.fileName ?? ''}？`,

@@ -1,8 +1,11 @@
-import { useRead } from '@/components/form/requests';
-import type { ClusterPlugins } from '@/lib/cluster/plugins/view';
+import { useRequest } from '@/components/form/requests';
 
 export const usePlugins = (clusterId: string) =>
-  useRead<ClusterPlugins>(['plugins', clusterId], `/api/clusters/${clusterId}/plugins`, {
-    retry: 0,
-    refetchOnWindowFocus: false,
-  });
+  useRequest(
+    'getPlugins',
+    { clusterId },
+    {
+      retry: 0,
+      refetchOnWindowFocus: false,
+    },
+  );

@@ -1,21 +1,18 @@
 'use client';
 
 import { ActionForm } from '@/components/form/action-form';
-import type { Action } from '@/components/form/use-action';
+import { send } from '@/components/form/use-action';
 import { CredentialField, useCredential } from '@/components/inventory/hosts/credential-field';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
 import { locationOf } from '@/lib/inventory/hosts/address-range';
-import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import type { TakeOverActions } from './actions';
 
 /** What the dialog needs from the page. */
 export interface LoginChoices {
   hosts: HostRow[];
   credentials: CredentialChoice[];
-  createCredential: Action<CredentialInput, string>;
-  save: TakeOverActions['repair'];
   onSaved: () => void;
 }
 
@@ -25,17 +22,16 @@ interface Props extends LoginChoices {
 }
 
 /** Assigns a stored or new credential to several hosts at once. */
-export function ChangeLogin({ of, hosts, credentials, createCredential, save, onSaved, onClose }: Props) {
+export function ChangeLogin({ of, hosts, credentials, onSaved, onClose }: Props) {
   const t = useT();
   const own = hosts.filter((host) => of.some(({ id }) => id === host.id));
-  const credential = useCredential(credentials, createCredential, own[0]?.credentialId);
-  const assign = credential.using(({ credentialId }: { credentialId: string }) =>
-    save({ kind: 'login', hosts: of, credentialId }),
-  );
+  const credential = useCredential(credentials, own[0]?.credentialId);
+  const assign = (credentialId: string) =>
+    send('repairForTakeOver', { repair: { kind: 'login', hosts: of, credentialId } });
   return (
     <Dialog open onClose={onClose} title={t({ en: 'Change login', zh: '更换登录凭据' })}>
       <ActionForm
-        send={() => assign({})}
+        send={() => credential.using(assign)}
         done={() => {
           onClose();
           onSaved();

@@ -10,6 +10,7 @@ import {
   noConsent,
   whyNotYet,
 } from '@/components/operations/review/consent-fields';
+import { NoteField } from '@/components/operations/review/note-field';
 import { ReviewBody } from '@/components/operations/review/review-body';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
@@ -26,7 +27,6 @@ import type { Text } from '@/lib/core/text';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import type { TakeOverReview } from '@/lib/operations/take-over/take-over';
 import type { FoundView } from '@/lib/operations/take-over/view';
-import type { TakeOverActions } from './actions';
 import { FoundNodes } from './found-nodes';
 import { FoundPaths } from './found-paths';
 import { RepairableFindings, RepairButtons } from './repairable-findings';
@@ -34,7 +34,6 @@ import { RepairableFindings, RepairButtons } from './repairable-findings';
 interface Props {
   cluster: FoundView;
   hostIds: string[];
-  actions: TakeOverActions;
 }
 
 function headingOf({ nodes, ha }: FoundView): Record<'title' | 'layout', Text> {
@@ -59,7 +58,7 @@ function signedIn({ paths }: FoundView, { version = '?' }: TakeOverReview): Text
 }
 
 /** A discovered cluster: its nodes, its findings, and the controls to take it over. */
-export function FoundCluster({ cluster, hostIds, actions }: Props) {
+export function FoundCluster({ cluster, hostIds }: Props) {
   const t = useT();
   const { here, nodes, paths } = cluster;
   const { title, layout } = headingOf(cluster);
@@ -75,13 +74,13 @@ export function FoundCluster({ cluster, hostIds, actions }: Props) {
           </Link>
         </p>
       ) : (
-        <TakeOverForm cluster={cluster} hostIds={hostIds} actions={actions} />
+        <TakeOverForm cluster={cluster} hostIds={hostIds} />
       )}
     </Panel>
   );
 }
 
-function TakeOverForm({ cluster, hostIds, actions }: Props) {
+function TakeOverForm({ cluster, hostIds }: Props) {
   const t = useT();
   const router = useRouter();
   const why = useId();
@@ -89,10 +88,11 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const [ownAccounts, setOwnAccounts] = useState(false);
   const [review, setReview] = useState<TakeOverReview>();
   const [consent, setConsent] = useState(noConsent);
+  const [note, setNote] = useState('');
   const left = review && whyNotYet(review, consent);
-  const reviewing = useAction(actions.review, { done: setReview });
-  const taking = useAction(actions.take, {
-    done: (runId) => router.push(`/runs/${runId}`),
+  const reviewing = useAction('reviewTakeOver', { done: setReview });
+  const taking = useAction('startTakeOver', {
+    done: (started) => started.state === 'started' && router.push(`/runs/${started.runId}`),
     failed: () => setReview(undefined),
   });
   const request = { ...input, hostIds, found: cluster.id };
@@ -110,7 +110,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const submit = () => {
     if (!review) return reviewing.run(request);
     const { accepted, routine } = givenConsent(review, consent);
-    taking.run({ ...request, accepted, routine, ownAccounts });
+    taking.run({ ...request, ownAccounts, consent: { accepted, routine }, note });
   };
   const field = fieldsOf(input, change);
   return (
@@ -163,6 +163,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
               controls={{ buttons: (finding) => <RepairButtons {...finding} /> }}
             />
             <Confirmation review={review} consent={consent} onChange={setConsent} />
+            <NoteField value={note} onChange={setNote} />
           </>
         ) : null}
         <ErrorNotice error={error} />

@@ -2,21 +2,22 @@
 
 import { Search } from 'lucide-react';
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { send, useAction } from '@/components/form/use-action';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
-import { type ForHosts, useHostChoice } from '@/components/inventory/hosts/use-host-choice';
+import { useHostChoice } from '@/components/inventory/hosts/use-host-choice';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Form } from '@/components/ui/form';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
+import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
+import type { Repair } from '@/lib/operations/take-over/repairs';
 import type { DiscoveryView } from '@/lib/operations/take-over/view';
-import type { TakeOverActions } from './actions';
 import { FoundCluster } from './found-cluster';
 import { RepairableFindings, RepairContext } from './repairable-findings';
 
 /** Finds running clusters on hosts of the inventory, and takes them over. */
-export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOverActions }) {
+export function TakeOver(forHosts: Inventory) {
   const t = useT();
   const { hosts, chosen, setChosen, blocked, add, addFirst, dialogs, unready, reload, buttons } =
     useHostChoice(forHosts, (all) => {
@@ -25,7 +26,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
     });
   const [found, setFound] = useState<{ hostIds: string[]; view: DiscoveryView }>();
   const scan = async ({ hostIds }: { hostIds: string[] }) => {
-    const result = await actions.discover({ hostIds });
+    const result = await send('discoverClusters', { hostIds });
     setFound(result.ok ? { hostIds, view: result.data } : undefined);
     return result;
   };
@@ -35,14 +36,12 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
     checking.run({ hostIds });
   };
   // A repair of several hosts may have changed some before it failed.
-  const repairing = useAction(actions.repair, { done: () => rescan(), failed: () => rescan() });
+  const repairing = useAction('repairForTakeOver', { done: () => rescan(), failed: () => rescan() });
   const repairs = {
     hosts,
     credentials: forHosts.credentials,
-    createCredential: forHosts.hostActions.createCredential,
     busy: repairing.busy || checking.busy,
-    repair: repairing.run,
-    save: actions.repair,
+    repair: (repair: Repair) => repairing.run({ repair }),
     onSaved: () => rescan(),
     select: (addresses: string[]) => {
       const more = hosts.filter((host) => addresses.includes(host.nodeAddress ?? host.address));
@@ -78,9 +77,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
       )}
       {found ? null : <div className="flex max-w-3xl flex-col gap-2 empty:hidden">{unready}</div>}
       <ErrorNotice error={checking.error ?? repairing.error} />
-      <RepairContext value={repairs}>
-        {found ? <Found found={found} actions={actions} /> : null}
-      </RepairContext>
+      <RepairContext value={repairs}>{found ? <Found found={found} /> : null}</RepairContext>
       {dialogs}
     </div>
   );
@@ -88,7 +85,6 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
 
 interface FoundProps {
   found: { hostIds: string[]; view: DiscoveryView };
-  actions: TakeOverActions;
 }
 
 const noCluster = {
@@ -99,7 +95,7 @@ const noCluster = {
   },
 };
 
-function Found({ found: { hostIds, view }, actions }: FoundProps) {
+function Found({ found: { hostIds, view } }: FoundProps) {
   const t = useT();
   const silent = view.findings.filter(({ rule }) => rule === 'TAKE-SILENT').length;
   const { title, advice } = noCluster;
@@ -116,7 +112,6 @@ function Found({ found: { hostIds, view }, actions }: FoundProps) {
           key={`${cluster.id} ${JSON.stringify(cluster.findings)}`}
           cluster={cluster}
           hostIds={hostIds}
-          actions={actions}
         />
       ))}
       {view.findings.length > 0 ? (

@@ -2,14 +2,13 @@
 
 import type { ReactNode } from 'react';
 import { AddImage, type ForImages } from '@/components/inventory/packages/add-image';
-import { AddPackage, type Register } from '@/components/inventory/packages/add-package';
+import { AddPackage } from '@/components/inventory/packages/add-package';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { UpgradePage } from '@/lib/operations/upgrade/view';
 
 export interface PackageSources extends ForImages {
   base: string;
-  register: Register;
 }
 
 interface Props {

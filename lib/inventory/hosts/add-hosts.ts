@@ -10,6 +10,7 @@ import { hostPool } from './connections';
 import { parseHostList } from './host-list';
 import { forNodes, isThroughSsh } from './node-address';
 import { forgetRoutes } from './node-ports';
+import { settingsOf } from './queries';
 import { changedRoute, requireAdministrator } from './route';
 import { AddHostsInput, type UpdateHostInput } from './schemas';
 import { nameAfterMove, type ProvenEndpoint, provenEndpoint, requireMovable } from './ssh-address';
@@ -80,9 +81,10 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
     }
     await requireNoBackupCopies(tx, host);
     await requireNothingAside(tx, host);
+    const change = { before: await settingsOf(tx, id), after: null };
     await tx.host.delete({ where: { id } });
     await releaseAddress(tx, host, actor);
-    await writeAudit(tx, actor, { action: 'host.delete', ...about('host', id, host.name) });
+    await writeAudit(tx, actor, { action: 'host.delete', ...about('host', id, host.name), change });
     hostPool().renew([host]);
   });
 }
@@ -137,35 +139,30 @@ async function storeHost(
 ): Promise<void> {
   const { id, credentialId } = input;
   const host = await tx.host.findUniqueOrThrow({ where: { id } });
+  const before = await settingsOf(tx, id);
   if (to) await requireMovable(tx, host, to, ownRun);
   const ssh = to ?? host;
   const name = await nameAfterMove(tx, host, input.name, to);
   const isSame = host.credentialId === credentialId && !to;
-  const credential = isSame ? undefined : await chooseCredential(tx, credentialId, [ssh], actor);
+  if (!isSame) await chooseCredential(tx, credentialId, [ssh], actor);
   const nodes = await nodesAfter(tx, host, ssh.address, input.nodeAddress);
   const nodeAddress = nodes === ssh.address ? null : nodes;
   const moved = nodes !== forNodes(host).address;
   if (moved) await requireNodeAddress(tx, id, nodes);
   const isRouted = host.nodePorts !== 'direct' || isThroughSsh({ ...host, nodeAddress });
   if (moved && isRouted) requireAdministrator(actor);
-  const way = input.way && (await changedRoute(tx, input.way, actor, host));
+  if (input.way) await changedRoute(tx, input.way, actor, host);
   const reached = to && { ...to, lastError: Prisma.DbNull };
   await tx.host.update({
     where: { id },
     data: { name, credentialId, nodeAddress, ...input.way, ...reached },
   });
   if (locationOf(ssh) !== locationOf(host)) await releaseAddress(tx, host, actor);
-  const endpoint = to && {
-    address: locationOf(to),
-    before: locationOf(host),
-    ...(input.verifiedKey && { fingerprint: to.hostKey, replaced: host.hostKey }),
-  };
   await writeAudit(tx, actor, {
     action: 'host.update',
     ...about('host', id, name),
-    ...((credential || moved || way) && {
-      details: { ...(credential && { credential }), ...(moved && { nodeAddress }), ...way, ...endpoint },
-    }),
+    ...(to && input.verifiedKey && { details: { fingerprint: to.hostKey, replaced: host.hostKey } }),
+    change: { before, after: await settingsOf(tx, id) },
   });
   hostPool().renew([host]);
 }

@@ -85,7 +85,11 @@ test('when an administrator adds a host, its address is allowed for the credenti
   expect(tie).toMatchObject({
     objectName: 'shared',
     userName: 'anna',
-    details: { added: ['10.0.1.7:2222'] },
+    details: {
+      changes: [
+        { before: expect.not.stringContaining('10.0.1.7'), after: expect.stringContaining('10.0.1.7:2222') },
+      ],
+    },
   });
   const made = await db().auditEntry.findFirstOrThrow({ where: { action: 'host.create', objectId: first } });
   expect(made.details).toEqual({ credential: 'shared' });

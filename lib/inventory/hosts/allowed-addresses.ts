@@ -48,7 +48,7 @@ export async function chooseCredential(
   actor: Actor,
 ): Promise<string> {
   const credential = await tx.credential.findUniqueOrThrow({ where: { id: credentialId } });
-  const { id, name } = credential;
+  const { name } = credential;
   if (!mayChoose(credential, actor)) {
     throw new AppError('CREDENTIAL-PRIVATE', {
       en: `You cannot use the credential ${name}, because it belongs to another operator.`,
@@ -57,13 +57,8 @@ export async function chooseCredential(
   }
   if (!mayAllowAddress(credential, actor)) requireAllowedAddress(credential, hosts);
   const added = outside(credential.addresses, hosts.map(locationOf));
-  if (added.length > 0) {
-    await tx.credential.update({
-      where: { id },
-      data: { addresses: withAddresses(credential.addresses, added) },
-    });
-    await auditTie(tx, credential, { added }, actor);
-  }
+  if (added.length > 0)
+    await storeAddresses(tx, credential, withAddresses(credential.addresses, added), actor);
   return name;
 }
 
@@ -79,17 +74,19 @@ export async function releaseAddress(
   const credential = await tx.credential.findUniqueOrThrow({ where: { id: host.credentialId } });
   const addresses = withoutAddress(credential.addresses, locationOf(host));
   if (addresses === credential.addresses || !mayAllowAddress(credential, actor)) return;
-  await tx.credential.update({ where: { id: credential.id }, data: { addresses } });
-  await auditTie(tx, credential, { addresses, before: credential.addresses }, actor);
+  await storeAddresses(tx, credential, addresses, actor);
 }
 
-function auditTie(
+async function storeAddresses(
   tx: Tx,
-  { id, name }: Credential,
-  details: Record<string, unknown>,
+  credential: Credential,
+  addresses: string,
   actor: Actor,
-): Promise<number> {
-  return writeAudit(tx, actor, { action: 'credential.tie', ...about('credential', id, name), details });
+): Promise<void> {
+  const { id, name } = credential;
+  await tx.credential.update({ where: { id }, data: { addresses } });
+  const change = { before: { addresses: credential.addresses }, after: { addresses } };
+  await writeAudit(tx, actor, { action: 'credential.tie', ...about('credential', id, name), change });
 }
 
 /** Saves a credential's allowed addresses (administrators only). Throws HOST-ADDRESS, and CREDENTIAL-IN-USE if a host that uses it would be excluded. */
@@ -112,8 +109,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
         },
       });
     }
-    await tx.credential.update({ where: { id: input.id }, data: { addresses } });
-    await auditTie(tx, credential, { addresses, before: credential.addresses }, actor);
+    await storeAddresses(tx, credential, addresses, actor);
   });
 }
 

@@ -11,6 +11,7 @@ import { hostLoginChanged } from './check-hosts';
 import { CredentialInput } from './credential-schemas';
 import { createCredential, freeName } from './credentials';
 import { dedicatedUserOf, forgetDedicatedUsers } from './dedicated-user';
+import { savedCredential } from './saved';
 import { secretsOf } from './target';
 
 /** Returns the hosts. Throws HOST-IN-USE if one is in a deployed cluster, whose files belong to the current user. */
@@ -71,9 +72,9 @@ export async function workAs(hostIds: string[], user: string, actor: Actor): Pro
       continue;
     }
     await db().$transaction(async (tx) => {
-      await tx.credential.update({ where: { id }, data: { workAs: input.workAs ?? null } });
-      const details = { workAs: user };
-      await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, name), details });
+      const after = await tx.credential.update({ where: { id }, data: { workAs: input.workAs ?? null } });
+      const change = { before: savedCredential(credential), after: savedCredential(after) };
+      await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, name), change });
     });
   }
   await forgetDedicatedUsers(db(), hostIds);

@@ -14,6 +14,7 @@ import type { CredentialInput } from './credential-schemas';
 import { createCredential, equalCredential, ownerOf, updateCredential } from './credentials';
 import { forNodes, isThroughSsh } from './node-address';
 import { forgetRoutes } from './node-ports';
+import { settingsOf } from './queries';
 import { requireAdministrator } from './route';
 import type { CorrectLoginInput } from './schemas';
 import { nameAfterMove, requireMovable } from './ssh-address';
@@ -70,16 +71,14 @@ async function readdress(
     if (moves) await requireNoBackupCopies(tx, host);
     if (moves) await moveCredential(tx, host, to, actor);
     const name = await nameAfterMove(tx, host, host.name, to);
+    const before = await settingsOf(tx, host.id);
     await tx.host.update({
       where: { id: host.id },
       data: { ...to, name, nodeAddress, ...(moves && UNKNOWN) },
     });
     if (nodes !== from) await follow(tx, host.id, from, nodes);
-    const details = {
-      ...(moves && { address: locationOf(to), before: locationOf(host) }),
-      ...(nodeAddress !== host.nodeAddress && { nodeAddress }),
-    };
-    await writeAudit(tx, actor, { action: 'host.update', ...about('host', host.id, name), details });
+    const change = { before, after: await settingsOf(tx, host.id) };
+    await writeAudit(tx, actor, { action: 'host.update', ...about('host', host.id, name), change });
     hostPool().renew([host]);
   });
   forgetRoutes();

@@ -1,6 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import { differences } from '@/lib/core/differences';
 import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -9,6 +10,7 @@ import { keyDigest, usableKey } from '@/lib/protocols/ssh/private-key';
 import { hostLoginChanged } from './check-hosts';
 import { CredentialInput, type CredentialRow } from './credential-schemas';
 import { forgetFoundSudo } from './found-sudo';
+import { savedCredential } from './saved';
 import { secretsOf } from './target';
 
 /** An administrator's credentials are shared with everyone; an operator's are private to that operator. */
@@ -79,7 +81,10 @@ export async function createCredential(raw: CredentialInput, actor: Actor): Prom
 /** A converted key holds random bytes, so its text cannot be compared. */
 async function comparable(row: Parameters<typeof secretsOf>[0]): Promise<object> {
   const { privateKey, passphrase, ...others } = secretsOf(row);
-  return { ...others, key: privateKey && (await keyDigest(privateKey, passphrase).catch(() => privateKey)) };
+  return {
+    ...others,
+    privateKey: privateKey && (await keyDigest(privateKey, passphrase).catch(() => privateKey)),
+  };
 }
 
 /** Returns the id of an equal credential. It compares only those that the actor may send anywhere, so it cannot be used to guess another user's password. */
@@ -98,10 +103,19 @@ export async function equalCredential(raw: CredentialInput, actor: Actor): Promi
 /** Replaces a credential's login and secrets untested, for all hosts that use it. See `replaceCredential`. */
 export async function updateCredential(id: string, raw: CredentialInput, actor: Actor): Promise<void> {
   const input = await parseCredential(raw, id);
+  const data = rowOf(id, input, actor);
+  const before = await db().credential.findUniqueOrThrow({ where: { id } });
+  // Secrets that cannot be decrypted must stay replaceable.
+  const secrets = differences(await comparable(before).catch(() => null), await comparable({ id, ...data }));
   await db().$transaction(async (tx) => {
-    await tx.credential.update({ where: { id }, data: rowOf(id, input, actor) });
+    const after = await tx.credential.update({ where: { id }, data });
     await forgetFoundSudo(tx, id);
-    await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, input.name) });
+    await writeAudit(tx, actor, {
+      action: 'credential.update',
+      ...about('credential', id, input.name),
+      ...(secrets.length > 0 && { details: { changed: secrets.flatMap(({ field }) => field) } }),
+      change: { before: savedCredential(before), after: savedCredential(after) },
+    });
   });
   await hostLoginChanged({ credentialId: id });
 }
@@ -122,7 +136,12 @@ export async function deleteCredential(id: string, actor: Actor): Promise<void> 
     }
     await tx.credential.delete({ where: { id } });
     await forgetFoundSudo(tx, id);
-    await writeAudit(tx, actor, { action: 'credential.delete', ...about('credential', id, found.name) });
+    const change = { before: savedCredential(found), after: null };
+    await writeAudit(tx, actor, {
+      action: 'credential.delete',
+      ...about('credential', id, found.name),
+      change,
+    });
   });
 }
 

@@ -2,9 +2,10 @@ import 'server-only';
 import { type Access, fullAccess } from '@/lib/core/access';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Finding } from '@/lib/core/finding';
-import { db } from '@/lib/platform/db/client';
+import { db, type Tx } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { HostFacts } from './probe/facts-schema';
+import { savedHost } from './saved';
 import type { HostRow } from './schemas';
 import { shownHost, visibleHosts } from './visible';
 
@@ -64,6 +65,10 @@ export async function getHost(id: string, access: Access = fullAccess): Promise<
   const host = await readOne(id, access);
   return host ? shownHost(toRow(host), access) : undefined;
 }
+
+/** Returns a host's settings, for the audit entry of a change. */
+export const settingsOf = async (tx: Tx, id: string): Promise<object> =>
+  savedHost(toRow(await tx.host.findUniqueOrThrow({ where: { id }, include })));
 
 /** Returns all hosts by name, for selection lists. */
 export function hostNames(): Promise<{ id: string; name: string }[]> {

@@ -1,6 +1,7 @@
 // What the hosts' last checks say about a credential, so that a mistyped one is neither proposed nor left behind.
 import 'server-only';
 import { groupBy } from '@/lib/core/group-by';
+import type { RoleName } from '@/lib/core/roles';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Credential, Host } from '@/lib/platform/db/generated/client';
@@ -8,6 +9,8 @@ import { locationOf, outside } from './address-range';
 import { credentialChoices, mayAllowAddress } from './allowed-addresses';
 import type { CredentialChoice, CredentialInput } from './credential-schemas';
 import { createCredential, deleteCredential, equalCredential } from './credentials';
+import { listHosts } from './queries';
+import type { HostRow } from './schemas';
 import { hasWrongLogin } from './summary';
 
 type Checked = Pick<Host, 'factsAt' | 'lastError'> & Partial<Pick<Host, 'facts'>>;
@@ -30,6 +33,20 @@ export async function triedChoices(person: Pick<Actor, 'userId' | 'role'>): Prom
       tried: { accepted: own.filter(accepts).length, rejected: own.filter(rejects).length },
     };
   });
+}
+
+/** What a form that adds hosts must know. */
+export interface Inventory {
+  initial: HostRow[];
+  /** Whether the user may configure jump hosts. */
+  mayRoute: boolean;
+  credentials: CredentialChoice[];
+}
+
+/** Returns all hosts, and the credentials that this operator of Deck may give to new ones. */
+export async function inventoryFor({ id, role }: { id: string; role: RoleName }): Promise<Inventory> {
+  const [initial, credentials] = await Promise.all([listHosts(), triedChoices({ userId: id, role })]);
+  return { initial, credentials, mayRoute: role === 'administrator' };
 }
 
 /** Returns the id of a stored credential that equals this one, and stores it if there is none. */
@@ -59,6 +76,8 @@ export async function droppingRejected<T>(
   actor: Actor,
   change: () => Promise<T>,
 ): Promise<T> {
+  // A script keeps the ids of its credentials, and deletes them itself.
+  if (actor.token) return change();
   const rejected = (await unprovenCredentials(hostIds)).filter(
     (each) => each.hosts.some(rejects) && isTypedForHosts(each) && mayAllowAddress(each, actor),
   );

@@ -44,7 +44,7 @@ test('a file shared by packages with identical contents is deleted only with the
   const file = packagePath(`${(await stored(first)).sha256}.zip`);
   await deletePackage(first, anna);
   expect(existsSync(file)).toBe(true);
-  await expect(upload('DolphinDB_Linux64_V3.00.4.1.zip')).rejects.toMatchObject({ code: 'PACKAGE-EXISTS' });
+  expect(await upload('DolphinDB_Linux64_V3.00.4.1.zip')).toBe(second);
   expect(existsSync(file)).toBe(true);
   await deletePackage(second, anna);
   expect(readdirSync(packagePath())).toEqual([]);

@@ -66,14 +66,9 @@ async function inspectUpload({ path }: Received, givenName: string) {
 
 /**
  * Inspects a received file and keeps it if it is a DolphinDB package or an image, otherwise removes it. Returns its
- * id. With `reuse`, a package that Deck already has is not an error. Throws PACKAGE-… and IMAGE-….
+ * id. The same file keeps its id. Throws PACKAGE-… and IMAGE-….
  */
-export async function acceptUpload(
-  received: Received,
-  givenName: string,
-  actor: Actor,
-  { reuse = false } = {},
-): Promise<string> {
+export async function acceptUpload(received: Received, givenName: string, actor: Actor): Promise<string> {
   try {
     const found = await inspectUpload(received, givenName);
     const { sha256 } = received;
@@ -92,7 +87,7 @@ export async function acceptUpload(
       await withLock(before, () => dropUnusedFile(before));
       return id;
     }
-    if (stored?.sha256 === sha256 && reuse) {
+    if (stored?.sha256 === sha256) {
       await rm(received.path);
       return stored.id;
     }

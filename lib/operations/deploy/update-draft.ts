@@ -18,6 +18,7 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import type { Cluster } from '@/lib/platform/db/generated/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { outdateRuns } from './attempts/outdated-run';
+import { auditedDraft } from './audited-draft';
 import { nameTaken } from './create-draft';
 import { fitDraft, readFitting } from './fit-draft';
 import { addPackageLicence, defaultLicence } from './package-licence';
@@ -166,6 +167,7 @@ export async function updateDraft(
     refuseWhenDeployed(cluster, input);
     if (input.name && (await tx.cluster.count({ where: { name: input.name, id: { not: cluster.id } } })))
       throw nameTaken(input.name);
+    const shown = await auditedDraft(tx, cluster.id);
     const before = await deployedBy(tx, cluster.id);
     const spec = await changedSpec(tx, cluster, input);
     const account = accountChanges(cluster, spec, input, actor);
@@ -177,17 +179,13 @@ export async function updateDraft(
       throw noStandaloneImage();
     await storeLayout(tx, cluster.id);
     if (!dequal(before, await deployedBy(tx, cluster.id))) await outdateRuns(tx, cluster.id);
-    const changed = Object.keys(input).filter((key) => !['id', 'revision'].includes(key));
     const isTied = Boolean(input.consolePassword) || account.consoleAddresses !== cluster.consoleAddresses;
     const tie = { account: input.consoleUser ?? cluster.consoleUser, passwordFor: account.consoleAddresses };
     await writeAudit(tx, actor, {
       action: 'cluster.update-draft',
       ...about('cluster', cluster.id, input.name ?? cluster.name),
-      details: {
-        changed,
-        ...(input.name && input.name !== cluster.name && { before: { name: cluster.name } }),
-        ...(isTied && tie),
-      },
+      details: { ...(input.consolePassword && { changed: ['consolePassword'] }), ...(isTied && tie) },
+      change: { before: shown, after: await auditedDraft(tx, cluster.id) },
     });
     return input.revision + 1;
   });

@@ -24,7 +24,6 @@ import { initialStatus } from '@/lib/monitoring/overview/initial-status';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { remainsOf } from '@/lib/operations/destroy/remains';
 import type { ClusterLayoutProps } from '../../page-props';
-import { deleteClusterAction, renewAccountAction } from '../actions';
 import { clusterOr404 } from './cluster';
 import { ServerWarnings } from './feature-gate';
 import { headerVerdict } from './verdict';
@@ -38,15 +37,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
   const mayDestroy = hasRole(user.role, 'administrator') && (await offersDestroy(clusterId));
   const remains = cluster.destroyed && (await remainsOf(clusterId));
   if (remains)
-    return (
-      <DestroyedCluster
-        id={clusterId}
-        name={cluster.name}
-        remove={deleteClusterAction}
-        remains={remains}
-        mayDestroy={mayDestroy}
-      />
-    );
+    return <DestroyedCluster id={clusterId} name={cluster.name} remains={remains} mayDestroy={mayDestroy} />;
   if (!cluster.deployed) {
     if (mayDeploy) redirect(`/clusters/new/${clusterId}`);
     return (
@@ -70,7 +61,6 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
                 <ClusterActions
                   id={clusterId}
                   name={cluster.name}
-                  remove={deleteClusterAction}
                   mayRemove={mayDeploy}
                   mayDestroy={mayDestroy}
                   mayRescan={hasRole(user.role, 'administrator')}
@@ -87,7 +77,6 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
                 clusterId={clusterId}
                 user={cluster.consoleUser}
                 rules={passwordRules(cluster.spec)}
-                renew={renewAccountAction}
               />
             </WhenCalm>
           ) : null}

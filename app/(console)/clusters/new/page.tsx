@@ -4,14 +4,13 @@ import { NewCluster } from '@/components/operations/deploy/new-cluster';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
-import { hostChoices } from '../../hosts/host-actions';
-import { createDraftAction } from '../actions';
+import { inventoryFor } from '@/lib/inventory/hosts/tried-logins';
 
 export const metadata: Metadata = { title: 'New cluster · 新建集群' };
 
 export default async function NewClusterPage() {
   const user = await pageUser('operator');
-  const [t, forHosts] = await Promise.all([getT(), hostChoices(user)]);
+  const [t, forHosts] = await Promise.all([getT(), inventoryFor(user)]);
   return (
     <>
       <PageHeader
@@ -22,7 +21,7 @@ export default async function NewClusterPage() {
         })}
       />
       <QueriesProvider>
-        <NewCluster {...forHosts} create={createDraftAction} />
+        <NewCluster {...forHosts} />
       </QueriesProvider>
     </>
   );

@@ -4,14 +4,13 @@ import { TakeOver } from '@/components/operations/take-over/take-over';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
-import { hostChoices } from '../../hosts/host-actions';
-import { discoverClustersAction, repairAction, reviewTakeOverAction, takeOverAction } from './actions';
+import { inventoryFor } from '@/lib/inventory/hosts/tried-logins';
 
 export const metadata: Metadata = { title: 'Take over a cluster · 接管集群' };
 
 export default async function TakeOverPage() {
   const user = await pageUser('operator');
-  const [t, forHosts] = await Promise.all([getT(), hostChoices(user)]);
+  const [t, forHosts] = await Promise.all([getT(), inventoryFor(user)]);
   return (
     <>
       <PageHeader
@@ -22,15 +21,7 @@ export default async function TakeOverPage() {
         })}
       />
       <QueriesProvider>
-        <TakeOver
-          {...forHosts}
-          actions={{
-            discover: discoverClustersAction,
-            repair: repairAction,
-            review: reviewTakeOverAction,
-            take: takeOverAction,
-          }}
-        />
+        <TakeOver {...forHosts} />
       </QueriesProvider>
     </>
   );

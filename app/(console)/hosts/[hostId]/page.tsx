@@ -15,9 +15,7 @@ import { credentialChoices } from '@/lib/inventory/hosts/allowed-addresses';
 import { hostNames } from '@/lib/inventory/hosts/queries';
 import { hostNow } from '@/lib/monitoring/status/hosts';
 import { hostMaintenance } from '@/lib/operations/maintenance/host-state';
-import { checkHostsAction, createOwnCredentialAction, fixHostAction, updateHostAction } from '../actions';
 import { RejectedHostLogins } from '../logins';
-import { reviewMaintenanceAction, startMaintenanceAction } from './actions';
 
 export const metadata: Metadata = { title: 'Host · 主机' };
 
@@ -56,29 +54,13 @@ export default async function HostPage({ params }: { params: Promise<{ hostId: s
         ]
           .filter(Boolean)
           .join(' · ')}
-        actions={
-          mayOperate ? (
-            <EditHost
-              key={`${host.viaId} ${host.nodePorts} ${host.allowPlain}`}
-              host={host}
-              credentials={credentials}
-              jumps={jumps}
-              update={updateHostAction}
-              createCredential={createOwnCredentialAction}
-            />
-          ) : undefined
-        }
+        actions={mayOperate ? <EditHost host={host} credentials={credentials} jumps={jumps} /> : undefined}
       />
       <div className="flex flex-col gap-4">
         <RejectedHostLogins user={user} hostId={host.id} />
         <ErrorNotice error={host.lastError} />
-        <MaintenancePanel
-          hostId={host.id}
-          state={await hostMaintenance(host.id, user.access)}
-          review={reviewMaintenanceAction}
-          start={startMaintenanceAction}
-        />
-        <HostChecks host={host} mayOperate={mayOperate} check={checkHostsAction} fix={fixHostAction} />
+        <MaintenancePanel hostId={host.id} state={await hostMaintenance(host.id, user.access)} />
+        <HostChecks host={host} mayOperate={mayOperate} />
         {host.facts ? <FactsPanel facts={host.facts} at={host.factsAt} hostKey={host.hostKey} /> : null}
       </div>
     </>

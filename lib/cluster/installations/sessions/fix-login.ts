@@ -1,5 +1,4 @@
 import 'server-only';
-import { z } from 'zod';
 import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { NodeArgs } from '@/lib/cluster/records/node';
@@ -26,14 +25,16 @@ import { askLeader, onProvenLeader } from './leader';
 const TIMEOUT_MS = 15_000;
 const ASK_MS = 3000;
 
-export const RetryLoginInput = z.object({
-  kind: z.enum(['dolphindb', 'ssh', 'sudo']),
-  targetId: z.string().max(100),
-});
-export type RetryLoginInput = z.infer<typeof RetryLoginInput>;
+interface StoredLogin {
+  kind: 'dolphindb' | 'ssh' | 'sudo';
+  /** The id of the cluster or host. */
+  targetId: string;
+}
 
-export const NewPasswordInput = RetryLoginInput.extend({ password: z.string().min(1).max(200) });
-export type NewPasswordInput = z.infer<typeof NewPasswordInput>;
+interface NewPassword {
+  targetId: string;
+  password: string;
+}
 
 interface OtherAccount {
   user: string;
@@ -98,7 +99,7 @@ async function tryHost(kind: 'ssh' | 'sudo', id: string, target: SshTarget, acto
 }
 
 /** Retries a stored secret, for example after its account was unlocked. Throws what the login throws; another rejection pauses it again. */
-export async function retryLogin({ kind, targetId }: RetryLoginInput, actor: Actor): Promise<void> {
+export async function retryLogin({ kind, targetId }: StoredLogin, actor: Actor): Promise<void> {
   const { record } =
     kind === 'dolphindb'
       ? await tryCluster(targetId, undefined, actor)
@@ -109,7 +110,7 @@ export async function retryLogin({ kind, targetId }: RetryLoginInput, actor: Act
 
 /** Stores the current password of a cluster's account, once the cluster has accepted it. Changes nothing on the cluster. */
 export async function enterClusterPassword(
-  { targetId: id, password }: Omit<NewPasswordInput, 'kind'>,
+  { targetId: id, password }: NewPassword,
   actor: Actor,
 ): Promise<void> {
   const { record, addresses } = await tryCluster(id, password, actor);
@@ -136,12 +137,12 @@ export async function testClusterAccount(
 
 /** Stores a host's new SSH or sudo password once the host has accepted it, also for the credential's other hosts that accept it. Throws CREDENTIAL-KIND if the credential has no such password. */
 export async function enterHostPassword(
-  { kind, targetId, password }: NewPasswordInput,
+  { kind, targetId, password }: NewPassword & { kind: 'ssh' | 'sudo' },
   actor: Actor,
 ): Promise<void> {
   const old = await targetFor(targetId);
   const field = kind === 'sudo' ? 'sudoPassword' : 'password';
-  if (kind === 'dolphindb' || old[field] === undefined)
+  if (old[field] === undefined)
     throw new AppError('CREDENTIAL-KIND', {
       en: `The host’s credential has no ${kind === 'sudo' ? 'sudo' : 'SSH'} password to update.`,
       zh: `该主机的凭据中没有可更新的 ${kind === 'sudo' ? 'sudo' : 'SSH'} 密码。`,

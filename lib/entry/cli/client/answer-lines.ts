@@ -1,7 +1,7 @@
 import { formatTime } from '@/lib/core/format/units';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Answers, Step } from '@/lib/entry/api/answers';
-import type { Status } from '@/lib/entry/api/routes/clusters';
+import type { Status } from '@/lib/entry/api/requests/clusters';
 import { levelWords } from '@/lib/health/words';
 import { withoutRepeats } from '@/lib/state/repeats';
 import { presentTolerance } from '@/lib/state/service-words';

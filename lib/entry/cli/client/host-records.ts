@@ -1,5 +1,5 @@
 import { show } from '@/lib/core/show';
-import type { Host } from '@/lib/entry/api/routes/hosts';
+import type { Host } from '@/lib/entry/api/requests/hosts';
 import type { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';

@@ -4,11 +4,6 @@ import { RejectedLogins } from '@/components/cluster/connections/rejected-logins
 import { shownCertificates } from '@/lib/cluster/records/certificates';
 import { rejectedLogins, rejectedText } from '@/lib/cluster/records/rejected-logins';
 import { hasRole, type RoleName } from '@/lib/core/roles';
-import {
-  acceptCertificateAction,
-  enterClusterPasswordAction,
-  retryLoginAction,
-} from '../../../hosts/login-actions';
 
 // Both parts read only Deck's own records, so they also show while the cluster is down.
 
@@ -24,25 +19,12 @@ export async function RejectedClusterLogin({ clusterId, userRole }: Props): Prom
     .filter(({ kind }) => kind === 'dolphindb')
     .map((login) => ({ login, title: rejectedText(login) }));
   if (logins.length === 0) return null;
-  return (
-    <RejectedLogins
-      logins={logins}
-      userRole={userRole}
-      retry={retryLoginAction}
-      enter={enterClusterPasswordAction}
-    />
-  );
+  return <RejectedLogins logins={logins} userRole={userRole} />;
 }
 
 /** Shown once a node has served HTTPS. */
 export async function ClusterCertificates({ clusterId, userRole }: Props): Promise<ReactNode> {
   const rows = (await shownCertificates()).filter((row) => row.clusterId === clusterId);
   if (rows.length === 0) return null;
-  return (
-    <CertificatesPanel
-      rows={rows}
-      mayAccept={hasRole(userRole, 'administrator')}
-      accept={acceptCertificateAction}
-    />
-  );
+  return <CertificatesPanel rows={rows} mayAccept={hasRole(userRole, 'administrator')} />;
 }

@@ -4,8 +4,6 @@ import { LicencePage } from '@/components/operations/licence/licence-page';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listLicences } from '@/lib/inventory/licences/licences';
-import { addLicenceAction } from '../../actions';
-import { storeKeptAction } from './actions';
 
 export const metadata: Metadata = { title: 'Licence · 授权许可' };
 
@@ -19,8 +17,6 @@ export default async function ClusterLicencePage({ params }: { params: Promise<{
         clusterId={clusterId}
         mayOperate={mayOperate}
         licences={mayOperate ? await listLicences(user.access) : []}
-        add={addLicenceAction}
-        storeKept={storeKeptAction}
       />
     </QueriesProvider>
   );

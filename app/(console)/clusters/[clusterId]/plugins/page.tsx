@@ -8,7 +8,6 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listPluginFiles } from '@/lib/inventory/plugins/store';
 import { pastInstalls } from '@/lib/operations/plugins/revert';
-import { deletePluginFileAction } from './actions';
 
 export const metadata: Metadata = { title: 'Plugins · 插件' };
 
@@ -22,12 +21,7 @@ export default async function PluginsPage({ params }: { params: Promise<{ cluste
       <div className="flex flex-col gap-3">
         <NodePluginsPanel clusterId={clusterId} mayOperate={mayOperate} />
         {mayOperate ? (
-          <Uploads
-            clusterId={clusterId}
-            files={await listPluginFiles(clusterId)}
-            mayInstall={mayInstall}
-            remove={deletePluginFileAction}
-          />
+          <Uploads clusterId={clusterId} files={await listPluginFiles(clusterId)} mayInstall={mayInstall} />
         ) : null}
         <PastInstalls
           clusterId={clusterId}

@@ -13,7 +13,6 @@ import { lastReplicaReport } from '@/lib/operations/replicas/health/check';
 import { upgradePage } from '@/lib/operations/upgrade/queries';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
-import { registerDownloadAction, registerImageAction } from '../../../packages/actions';
 import { RunSection } from '../../../runs/run-section';
 import { clusterOr404 } from '../cluster';
 
@@ -44,8 +43,6 @@ export async function UpgradeTask({ clusterId, user, runId }: Props): Promise<Re
     ? {
         base: await downloadBase(),
         repository: await imageRepository(),
-        register: registerDownloadAction,
-        registerImage: registerImageAction,
       }
     : undefined;
   const { open } = view;

@@ -1,6 +1,6 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
-import type { Cluster } from '@/lib/entry/api/routes/clusters';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import { hostsWithLogins } from '../../cluster-file/logins';
 import { UsageError } from '../../usage-error';

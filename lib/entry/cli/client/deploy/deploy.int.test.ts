@@ -4,7 +4,7 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { requestedPassword } from '@/lib/cluster/records/console-account';
 import type { RoleName } from '@/lib/core/roles';
 import { readSpec } from '@/lib/core/topology/read-spec';
-import type { Draft } from '@/lib/entry/api/routes/drafts';
+import type { Draft } from '@/lib/entry/api/requests/drafts';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { exportCluster as exportFile } from '@/lib/operations/deploy/file/export';
 import { db } from '@/lib/platform/db/client';

@@ -4,7 +4,7 @@ import { installationDir } from '@/lib/core/topology/nodes';
 import { installationsOf } from '@/lib/core/topology/render';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import type { Draft } from '@/lib/entry/api/routes/drafts';
+import type { Draft } from '@/lib/entry/api/requests/drafts';
 import type { Difference } from '@/lib/operations/deploy/file/fields';
 import type { ClusterFile, FilePolicy } from '@/lib/operations/deploy/file/schema';
 import { PolicyInput, policyProblems } from '@/lib/table-backups/policies/policy-input';

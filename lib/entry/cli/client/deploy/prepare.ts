@@ -1,6 +1,6 @@
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
 import { isStandalone } from '@/lib/core/topology/roles';
-import type { Draft } from '@/lib/entry/api/routes/drafts';
+import type { Draft } from '@/lib/entry/api/requests/drafts';
 import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import { hostsWithLogins } from '../../cluster-file/logins';
 import type { Context } from '../context';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
-import type { Status } from '@/lib/entry/api/routes/clusters';
+import type { Status } from '@/lib/entry/api/requests/clusters';
 import type { Context } from '../context';
 import { EXIT, Failure, failure } from '../failure';
 import { reasonLines } from '../status';

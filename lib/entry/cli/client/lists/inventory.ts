@@ -1,8 +1,8 @@
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
-import type { Cluster } from '@/lib/entry/api/routes/clusters';
-import type { Host } from '@/lib/entry/api/routes/hosts';
-import type { Package } from '@/lib/entry/api/routes/packages';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
+import type { Host } from '@/lib/entry/api/requests/hosts';
+import type { Package } from '@/lib/entry/api/requests/packages';
 import type { ClientCommand } from '../context';
 import { clusterColumns } from '../status';
 import { listCommand, STATE, timeOf } from './list';

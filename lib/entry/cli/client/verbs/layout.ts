@@ -1,5 +1,5 @@
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
-import type { Cluster, Status } from '@/lib/entry/api/routes/clusters';
+import type { Cluster, Status } from '@/lib/entry/api/requests/clusters';
 import type { Context } from '../context';
 import { Failure } from '../failure';
 

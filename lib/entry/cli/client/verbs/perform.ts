@@ -1,5 +1,5 @@
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { Review } from '@/lib/entry/api/requests/operation-schemas';
-import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import type { Kind } from '@/lib/registry/kinds';
 import { UsageError } from '../../usage-error';
 import { notConfirmed, refusal, requireUnblocked } from '../ask';

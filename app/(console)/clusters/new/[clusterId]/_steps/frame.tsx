@@ -22,7 +22,6 @@ import { isDeployedByDeck } from '@/lib/operations/destroy/remains';
 import { editedDraft } from '@/lib/operations/shared/mask-secrets';
 import { or404 } from '../../../../or-404';
 import type { ClusterPageProps } from '../../../../page-props';
-import { deleteClusterAction } from '../../../actions';
 import type { StepData } from './data';
 import { HostsNotice } from './hosts-notice';
 import { RunNotice } from './run-notice';
@@ -77,7 +76,7 @@ export async function WizardFrame({ params, slug, why, shownRun, body: Body }: P
             {mayDestroy ? (
               <DestroyButton clusterId={clusterId} kind="destroy" label={destroyWords.destroy} look="quiet" />
             ) : null}
-            <DeleteCluster id={cluster.id} name={cluster.name} remove={deleteClusterAction} />
+            <DeleteCluster id={cluster.id} name={cluster.name} />
           </>
         }
       />

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { UnreadyDraftHosts } from '@/components/operations/deploy/draft-hosts';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import { hostChoices } from '../../../../hosts/host-actions';
+import { inventoryFor } from '@/lib/inventory/hosts/tried-logins';
 
 const consequence = {
   en: 'Deck proposes memory limits and threads once it has measured every host.',
@@ -17,14 +17,8 @@ export async function HostsNotice({
   draftId: string;
   hosts: HostRow[];
 }): Promise<ReactNode> {
-  const { credentials, hostActions } = await hostChoices(await pageUser('operator'));
+  const { credentials } = await inventoryFor(await pageUser('operator'));
   return (
-    <UnreadyDraftHosts
-      hosts={hosts}
-      credentials={credentials}
-      actions={hostActions}
-      draftId={draftId}
-      consequence={consequence}
-    />
+    <UnreadyDraftHosts hosts={hosts} credentials={credentials} draftId={draftId} consequence={consequence} />
   );
 }

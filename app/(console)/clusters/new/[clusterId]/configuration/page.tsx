@@ -3,7 +3,6 @@ import { RunStep } from '@/components/operations/deploy/run-step';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { checkDraft } from '@/lib/operations/deploy/check-draft';
 import type { ClusterPageProps } from '../../../../page-props';
-import { updateDraftAction } from '../../../actions';
 import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
 
@@ -16,7 +15,7 @@ async function ConfigurationStep({ cluster, done, settled }: StepData) {
   const check = withRemedies(await checkDraft(cluster.id, cluster.spec));
   return (
     <>
-      <ConfigurationEditor cluster={cluster} initialCheck={check} save={updateDraftAction} />
+      <ConfigurationEditor cluster={cluster} initialCheck={check} />
       <RunStep
         clusterId={cluster.id}
         until="configuration"

@@ -5,13 +5,11 @@ import { Panel } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { pageUser } from '@/lib/identity/auth/session';
+import { inventoryFor } from '@/lib/inventory/hosts/tried-logins';
 import { listPackages } from '@/lib/inventory/packages/packages';
 import { isOfDirectory } from '@/lib/operations/deploy/step-marks';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
-import { hostChoices } from '../../../../hosts/host-actions';
-import { registerDownloadAction, registerImageAction } from '../../../../packages/actions';
 import type { ClusterPageProps } from '../../../../page-props';
-import { updateDraftAction } from '../../../actions';
 import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
 
@@ -21,10 +19,10 @@ const why = {
 };
 
 async function DownloadStep({ cluster, done, settled, findings }: StepData) {
-  const [t, packages, { initial, credentials, hostActions }, base, repository] = await Promise.all([
+  const [t, packages, { initial, credentials }, base, repository] = await Promise.all([
     getT(),
     listPackages(),
-    pageUser('operator').then(hostChoices),
+    pageUser('operator').then(inventoryFor),
     downloadBase(),
     imageRepository(),
   ]);
@@ -35,12 +33,9 @@ async function DownloadStep({ cluster, done, settled, findings }: StepData) {
         cluster={cluster}
         packages={packages}
         hosts={withRemedies(initial)}
-        forHosts={{ credentials, actions: hostActions }}
+        credentials={credentials}
         base={base}
-        save={updateDraftAction}
-        register={registerDownloadAction}
         repository={repository}
-        registerImage={registerImageAction}
       />
       {claimed.length > 0 ? (
         <Panel title={t({ en: 'Fix these first', zh: '需先修正' })}>

@@ -9,7 +9,6 @@ import { type Licence, parseLicence } from '@/lib/inventory/licences/parse';
 import { packageLicence } from '@/lib/operations/deploy/package-licence';
 import { isOfLicence } from '@/lib/operations/deploy/step-marks';
 import type { ClusterPageProps } from '../../../../page-props';
-import { addLicenceAction, updateDraftAction } from '../../../actions';
 import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
 
@@ -54,8 +53,6 @@ async function LicenceStep({ cluster, done, settled, findings }: StepData) {
         licences={licences}
         offered={offered}
         findings={findings.filter(isOfLicence)}
-        add={addLicenceAction}
-        save={updateDraftAction}
       />
       <RunStep
         clusterId={cluster.id}

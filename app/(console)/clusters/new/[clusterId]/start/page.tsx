@@ -15,7 +15,6 @@ import { pageUser } from '@/lib/identity/auth/session';
 import { openDeployment } from '@/lib/operations/deploy/step-state';
 import type { ClusterPageProps } from '../../../../page-props';
 import { OwnAccountsSetting } from '../../../[clusterId]/query/own-accounts-setting';
-import { confirmAccountAction, fixAction, preCheckAction, updateDraftAction } from '../../../actions';
 import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
 
@@ -38,8 +37,7 @@ async function StartStep({ cluster, settled, findings }: StepData): Promise<Reac
       <AccountPanel
         key={cluster.revision}
         cluster={cluster}
-        save={updateDraftAction}
-        confirm={hasRole(user.role, 'administrator') ? confirmAccountAction : undefined}
+        mayConfirm={hasRole(user.role, 'administrator')}
       />
       <OwnAccountsSetting clusterId={id} atOnce={!deployed} />
     </Fold>
@@ -66,8 +64,6 @@ async function StartStep({ cluster, settled, findings }: StepData): Promise<Reac
           draftKey={`${cluster.revision} ${cluster.unconfirmed}`}
           settled={settled}
           rules={passwordRules(cluster.spec)}
-          check={preCheckAction}
-          fix={fixAction}
           accounts={accounts}
           notReady={footer}
         />

@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { answersFor } from '@/lib/alerts/incidents/answers';
 import { listClusters } from '@/lib/cluster/records/queries';
-import type { ClusterSummary } from '@/lib/cluster/records/schemas';
+import { type ClusterSummary, OfCluster } from '@/lib/cluster/records/schemas';
 import type { Access } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { healthIfKnown, recentHealth } from '@/lib/health/health';
@@ -11,13 +11,14 @@ import { observedState } from '@/lib/monitoring/state/observed';
 import { countsAsRunning, liveState } from '@/lib/monitoring/status/live-state';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { launchView } from '@/lib/operations/launch-commands/view';
 import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { conditionOf, isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
 import { Answers, publishedAnswers } from '../answers';
 import { requireDeployed } from '../existing-cluster';
 import { Paging, pageList, pageOf } from '../paging';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { named, Text, Time } from '../schemas';
 import { badgeFields, Nature } from './health';
 
@@ -221,18 +222,17 @@ export async function currentStatus(clusterId: string): Promise<Polled> {
 
 const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
 
-export const clusterRoutes: ApiRoute[] = [
-  route({
+export const clusters = {
+  listClusters: request({
     ...read,
-    id: 'listClusters',
     path: '/clusters',
     summary: 'List clusters by name',
     on: 'any',
-    query: Paging.extend({
+    input: Paging.extend({
       name: z.string().max(200).optional().describe('Only the cluster with this name.'),
     }),
-    response: pageOf(Cluster),
-    async handle({ query, actor }) {
+    output: pageOf(Cluster),
+    async run(query, actor) {
       const clusters = (await listClusters(actor.access)).filter(({ name }) => name === (query.name ?? name));
       const page = pageList(clusters, query, ({ name }) => name);
       const ids = page.items.flatMap(({ id }) => (statusOf(id) ? id : []));
@@ -246,29 +246,27 @@ export const clusterRoutes: ApiRoute[] = [
       return { ...page, items: await Promise.all(items) };
     },
   }),
-  route({
+  getCluster: request({
     ...read,
-    id: 'getCluster',
     path: '/clusters/{clusterId}',
     summary: 'Get a cluster',
-    response: Cluster.extend({
+    output: Cluster.extend({
       hostList: z.array(z.object({ id: z.string(), name: z.string(), address: z.string() })),
       packageId: z.string().optional(),
       licenceId: z.string().optional(),
     }),
-    async handle({ params, actor }) {
-      const cluster = await shownCluster(params.clusterId);
+    async run({ clusterId }, actor) {
+      const cluster = await shownCluster(clusterId);
       const health = cluster.deployed ? await healthIfKnown(cluster.id) : undefined;
       return withHealth(cluster, await judged(health, actor.access));
     },
   }),
-  route({
+  getStatus: request({
     ...read,
-    id: 'getStatus',
     path: '/clusters/{clusterId}/status',
     summary: 'Get the latest status of a cluster and its nodes',
-    response: Status,
-    async handle({ params: { clusterId }, actor }) {
+    output: Status,
+    async run({ clusterId }, actor) {
       const status = await currentStatus(clusterId);
       const state = await observedState(clusterId);
       return {
@@ -278,14 +276,20 @@ export const clusterRoutes: ApiRoute[] = [
       };
     },
   }),
-  route({
+  listNodes: request({
     ...read,
-    id: 'listNodes',
     path: '/clusters/{clusterId}/nodes',
     summary: 'List the nodes of a cluster by alias',
-    query: Paging,
-    response: pageOf(Node),
-    handle: async ({ params, query }) =>
-      pageList((await currentStatus(params.clusterId)).nodes, query, ({ alias }) => alias),
+    input: Paging,
+    output: pageOf(Node),
+    run: async ({ clusterId, ...paging }) =>
+      pageList((await currentStatus(clusterId)).nodes, paging, ({ alias }) => alias),
   }),
-];
+  /** How each controller and agent is started now, and what administrators have decided about it. */
+  getLaunchers: request({
+    method: 'GET',
+    role: 'viewer',
+    input: OfCluster,
+    run: async ({ clusterId }) => ({ nodes: await launchView(clusterId) }),
+  }),
+};

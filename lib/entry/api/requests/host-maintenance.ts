@@ -7,9 +7,9 @@ import {
   startHostMaintenance,
 } from '@/lib/change-control/host-maintenance';
 import { hostMaintenance } from '@/lib/operations/maintenance/host-state';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Started, Time } from '../schemas';
-import { Review, reviewBody } from './operations';
+import { Review, reviewBody } from './operation-schemas';
 
 const Cluster = z.object({ clusterId: z.string(), name: z.string() });
 
@@ -23,15 +23,14 @@ export type HostReview = z.infer<typeof HostReview>;
 
 const common = { method: 'POST', tag: 'Inventory', role: 'operator', on: 'any' } as const;
 
-export const hostMaintenanceRoutes: ApiRoute[] = [
-  route({
+export const hostMaintenanceRequests = {
+  getHostMaintenance: request({
     ...common,
-    id: 'getHostMaintenance',
     method: 'GET',
     role: 'viewer',
     path: '/hosts/{hostId}/maintenance',
     summary: 'Get a host’s maintenance state in each of its clusters',
-    response: z.object({
+    output: z.object({
       clusters: z.array(
         Cluster.extend({
           phase: z
@@ -43,41 +42,32 @@ export const hostMaintenanceRoutes: ApiRoute[] = [
         }),
       ),
     }),
-    handle: ({ params, actor }) => hostMaintenance(params.hostId, actor.access),
+    run: ({ hostId }, { access }) => hostMaintenance(hostId, access),
   }),
-  route({
+  reviewHostMaintenance: request({
     ...common,
-    id: 'reviewHostMaintenance',
     path: '/hosts/{hostId}/maintenance/review',
     summary: 'Enter or leave maintenance in all clusters of a host: review',
     description: 'Needs the operator role on each of these clusters. This call changes nothing.',
     exempt: 'reads',
-    actions: ['reviewMaintenanceAction'],
-    body: HostRequest.omit({ hostId: true }),
-    response: HostReview,
-    async handle({ params, body, actor }) {
-      const {
-        word,
-        basis,
-        clusters: all,
-      } = await reviewHostMaintenance({ ...body, hostId: params.hostId }, actor);
+    input: HostRequest,
+    output: HostReview,
+    run: reviewHostMaintenance,
+    forApi({ word, basis, clusters: all }) {
       const clusters = all.map((each) => ({ ...each, review: reviewBody(each.review) }));
       return { word, basis, clusters, blocked: clusters.some(({ review }) => review.blocked) };
     },
   }),
-  route({
+  changeHostMaintenance: request({
     ...common,
-    id: 'changeHostMaintenance',
     path: '/hosts/{hostId}/maintenance',
     summary: 'Enter or leave maintenance in all clusters of a host',
     description:
       'Starts one run for each cluster, unless any of them fails its checks. It is safe to repeat. A cluster without `started` keeps running while another waits for approval: call again after the approval.',
     exempt: 'request',
-    actions: ['startMaintenanceAction'],
-    body: HostStart.omit({ hostId: true }),
-    response: z.object({ clusters: z.array(Cluster.extend({ started: Started.optional() })) }),
-    handle: async ({ params, body, actor }) => ({
-      clusters: await startHostMaintenance({ ...body, hostId: params.hostId }, actor),
-    }),
+    input: HostStart,
+    output: z.object({ clusters: z.array(Cluster.extend({ started: Started.optional() })) }),
+    audit: 'host.maintenance',
+    run: async (input, actor) => ({ clusters: await startHostMaintenance(input, actor) }),
   }),
-];
+};

@@ -1,7 +1,6 @@
 import 'server-only';
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
 import { bodyWithin } from '@/lib/core/http/body';
 import { addLicence, listLicences } from '@/lib/inventory/licences/licences';
 import { damageOf } from '@/lib/inventory/packages/intact';
@@ -14,10 +13,9 @@ import {
 import { uploadedFile } from '@/lib/inventory/packages/receive';
 import { RegisterDownloadInput, RegisterImageInput } from '@/lib/inventory/packages/schemas';
 import { uploadPackage } from '@/lib/inventory/packages/upload';
-import { addPluginFile, deletePluginFile, PluginFileName } from '@/lib/inventory/plugins/store';
-import { db } from '@/lib/platform/db/client';
+import { byId } from '../lookups';
 import { Paging, pageList, pageNewest, pageOf } from '../paging';
-import { type ApiRoute, command, route } from '../route';
+import { request } from '../request';
 import { Time } from '../schemas';
 
 /** Above the parser's own limit, whose error says more. */
@@ -52,47 +50,44 @@ const Licence = z.object({
 const Stored = z.object({ id: z.string() });
 
 const read = { method: 'GET', tag: 'Inventory', role: 'viewer', on: 'any' } as const;
-const list = { ...read, query: Paging } as const;
-const write = { method: 'POST', tag: 'Inventory', role: 'operator', exempt: 'deck-only' } as const;
-const upload = {
+const list = { ...read, input: Paging } as const;
+const deckOnly = { method: 'POST', role: 'operator', exempt: 'deck-only' } as const;
+const write = { ...deckOnly, tag: 'Inventory' } as const;
+export const upload = {
   ...write,
   upload: true,
   description: 'The body is the file itself. Uploading the same file again returns the same id.',
-  response: Stored,
+  output: Stored,
 } as const;
 
-export const packageRoutes: ApiRoute[] = [
-  route({
+export const packages = {
+  listPackages: request({
     ...list,
-    id: 'listPackages',
     path: '/packages',
     summary: 'List DolphinDB packages and images, newest first',
-    response: pageOf(Package),
-    handle: async ({ query, actor }) => pageNewest(await listPackages(actor.access), query),
+    output: pageOf(Package),
+    run: async (paging, { access }) => pageNewest(await listPackages(access), paging),
   }),
-  route({
+  listLicences: request({
     ...list,
-    id: 'listLicences',
     path: '/licences',
     summary: 'List licences',
-    response: pageOf(Licence),
-    handle: async ({ query, actor }) => pageList(await listLicences(actor.access), query, ({ id }) => id),
+    output: pageOf(Licence),
+    run: async (paging, { access }) => pageList(await listLicences(access), paging, ({ id }) => id),
   }),
-  route({
+  getPackage: request({
     ...read,
-    id: 'getPackage',
     path: '/packages/{packageId}',
     summary: 'Get a package',
-    response: Package.extend({
+    output: Package.extend({
       fileMissing: z
         .boolean()
         .describe(
           'The uploaded file is damaged, or Deck no longer has it, for example after a restore. Upload it again.',
         ),
     }),
-    async handle({ params, actor }) {
-      const found = (await listPackages(actor.access)).find(({ id }) => id === params.packageId);
-      if (!found) throw notVisible();
+    async run({ packageId }, { access }) {
+      const found = byId(await listPackages(access), packageId);
       const path = found.source === 'upload' && (await uploadedFile(found.sha256 ?? ''));
       return {
         ...found,
@@ -100,80 +95,63 @@ export const packageRoutes: ApiRoute[] = [
       };
     },
   }),
-  route({
+  uploadPackage: request({
     ...upload,
-    id: 'uploadPackage',
     path: '/packages/upload',
     summary: 'Upload a DolphinDB package or a saved container image',
-    query: z.object({
+    input: z.object({
       name: z.string().max(300).describe('The original file name, such as `DolphinDB_Linux64_V3.00.2.zip`.'),
     }),
-    handle: async ({ request, query, actor }) => ({
-      id: await uploadPackage(request, query.name, actor, { reuse: true }),
-    }),
+    audit: 'package.upload',
+    run: async ({ name }, actor, { http }) => ({ id: await uploadPackage(http, name, actor) }),
   }),
-  route({
+  registerDownload: request({
     ...write,
-    id: 'registerDownload',
     path: '/packages/download',
     summary: 'Add a version that the hosts download themselves',
-    actions: ['registerDownloadAction'],
-    body: RegisterDownloadInput,
-    response: Stored,
-    handle: async ({ body, actor }) => ({ id: await registerDownload(body, actor) }),
+    input: RegisterDownloadInput,
+    output: Stored,
+    audit: 'package.register-download',
+    refreshes: true,
+    run: async (input, actor) => ({ id: await registerDownload(input, actor) }),
   }),
-  route({
+  registerImage: request({
     ...write,
-    id: 'registerImage',
     path: '/packages/image',
     summary: 'Add an image that the hosts pull themselves',
-    actions: ['registerImageAction'],
-    body: RegisterImageInput,
-    response: Stored,
-    handle: async ({ body, actor }) => ({ id: await registerImage(body, actor) }),
+    input: RegisterImageInput,
+    output: Stored,
+    audit: 'package.register-image',
+    refreshes: true,
+    run: async (input, actor) => ({ id: await registerImage(input, actor) }),
   }),
-  command({
+  deletePackage: request({
     ...write,
-    id: 'deletePackage',
     path: '/packages/{packageId}/delete',
     summary: 'Delete a package that no cluster uses',
-    actions: ['deletePackageAction'],
-    handle: ({ params, actor }) => deletePackage(params.packageId, actor),
+    audit: 'package.delete',
+    refreshes: true,
+    run: ({ packageId }, actor) => deletePackage(packageId, actor),
   }),
-  route({
+  uploadLicence: request({
     ...upload,
-    id: 'uploadLicence',
     path: '/licences/upload',
     summary: 'Upload a licence file',
     on: 'any',
-    actions: ['addLicenceAction'],
-    query: z.object({ name: z.string().max(200).default('dolphindb.lic') }),
-    async handle({ request, query, actor }) {
-      const bytes = Buffer.from(await new Response(bodyWithin(request, MAX_LICENCE_BYTES)).arrayBuffer());
-      return { id: await addLicence({ fileName: query.name, bytes }, actor) };
+    input: z.object({ name: z.string().max(200).default('dolphindb.lic') }),
+    audit: 'licence.add',
+    async run({ name }, actor, { http }) {
+      const bytes = Buffer.from(await new Response(bodyWithin(http, MAX_LICENCE_BYTES)).arrayBuffer());
+      return { id: await addLicence({ fileName: name, bytes }, actor) };
     },
   }),
-  route({
-    ...upload,
-    id: 'uploadPluginFile',
-    path: '/clusters/{clusterId}/plugin-files/upload',
-    tag: 'Clusters',
-    summary: 'Upload a plugin, module or start-up script',
-    on: 'deck',
-    query: z.object({ name: PluginFileName.describe('The file name, which ends in .zip, .dos or .dom.') }),
-    async handle({ request, params: { clusterId }, query, actor }) {
-      if ((await db().cluster.count({ where: { id: clusterId } })) === 0) throw notVisible();
-      return { id: await addPluginFile(request, clusterId, query.name, actor) };
-    },
+  /** Takes the file as text, because a server action cannot stream it. */
+  addLicence: request({
+    ...deckOnly,
+    on: 'any',
+    audit: 'licence.add',
+    input: z.object({ name: z.string().max(200), base64: z.string().max(200_000) }),
+    run: ({ name, base64 }, actor) =>
+      addLicence({ fileName: name, bytes: Buffer.from(base64, 'base64') }, actor),
   }),
-  command({
-    ...write,
-    id: 'deletePluginFile',
-    path: '/plugin-files/{fileId}/delete',
-    tag: 'Clusters',
-    summary: 'Delete an uploaded plugin, module or start-up script',
-    description: 'The hosts keep what was installed.',
-    actions: ['deletePluginFileAction'],
-    handle: ({ params, actor }) => deletePluginFile({ id: params.fileId }, actor),
-  }),
-];
+};

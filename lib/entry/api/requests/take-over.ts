@@ -2,6 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { Consent } from '@/lib/change-control/schemas';
 import { forbids } from '@/lib/core/finding';
+import { droppingRejected } from '@/lib/inventory/hosts/tried-logins';
 import { applyRepair } from '@/lib/operations/take-over/apply-repair';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { guardPassword } from '@/lib/operations/take-over/password-guard';
@@ -10,7 +11,7 @@ import { reviewTakeOver, TakeOverInput, takeOver } from '@/lib/operations/take-o
 import { discoveryView } from '@/lib/operations/take-over/view';
 import { withKeys } from '../finding-keys';
 import { invalidField } from '../parse';
-import { type ApiRoute, command, route } from '../route';
+import { type Caller, request } from '../request';
 import { Finding, PlanSummary, Started } from '../schemas';
 
 const Repairable = Finding.extend({
@@ -71,67 +72,65 @@ const Input = TakeOverInput.extend({
   retryLogin: z.boolean().optional().describe('Sends a password that DolphinDB has rejected one more time.'),
 });
 
+/** A person sees a rejection, and decides whether to send the password again. */
+const guarded = <T>(input: z.infer<typeof Input>, { token }: Caller, signIn: () => Promise<T>): Promise<T> =>
+  token ? guardPassword(input, signIn) : signIn();
+
 const post = { method: 'POST', tag: 'Clusters', role: 'operator' } as const;
 
-export const takeOverRoutes: ApiRoute[] = [
-  route({
+export const takeOverRequests = {
+  discoverClusters: request({
     ...post,
-    id: 'discoverClusters',
     path: '/take-over/discover',
     summary: 'Scan hosts for running clusters and standalone servers',
     exempt: 'reads',
-    actions: ['discoverClustersAction'],
-    body: TakeOverInput.pick({ hostIds: true }),
-    response: Discovery,
-    handle: async ({ body }) => discoveryView(await discoverClusters(body.hostIds)),
+    input: TakeOverInput.pick({ hostIds: true }),
+    output: Discovery,
+    run: async ({ hostIds }) => discoveryView(await discoverClusters(hostIds)),
+    forApi: (view) => view,
   }),
-  command({
+  repairForTakeOver: request({
     ...post,
-    id: 'repairForTakeOver',
     path: '/take-over/repair',
     summary: 'Change how Deck connects to hosts, as a finding proposes',
     description: 'It changes nothing on the hosts. Add a `credentialId` to a repair of the kind `login`.',
     exempt: 'deck-only',
-    actions: ['repairAction'],
-    body: z.object({ repair: Repair }),
-    handle({ body: { repair }, actor }) {
+    input: z.object({ repair: Repair }),
+    audit: 'host.update',
+    refreshes: true,
+    run({ repair }, actor) {
       if (repair.kind === 'login' && !repair.credentialId)
         invalidField(['repair', 'credentialId'], {
           en: 'Required when kind is login.',
           zh: 'kind 为 login 时必须填写此项。',
         });
-      return applyRepair(repair, actor);
+      const ids = repair.hosts.map(({ id }) => id);
+      return droppingRejected(ids, actor, () => applyRepair(repair, actor));
     },
   }),
-  route({
+  reviewTakeOver: request({
     ...post,
-    id: 'reviewTakeOver',
     path: '/take-over/review',
     summary: 'Sign in to a discovered cluster and check it, without changing anything',
     exempt: 'reads',
-    actions: ['reviewTakeOverAction'],
-    body: Input,
-    response: TakeOverReview,
-    async handle({ body }) {
-      const { summary, findings, version } = await guardPassword(body, () => reviewTakeOver(body));
-      return {
-        summary,
-        version,
-        blocked: findings.some(forbids),
-        findings: findings.map(withKeys),
-      };
-    },
+    input: Input,
+    output: TakeOverReview,
+    run: (input, actor) => guarded(input, actor, () => reviewTakeOver(input)),
+    forApi: ({ summary, findings, version }) => ({
+      summary,
+      version,
+      blocked: findings.some(forbids),
+      findings: findings.map(withKeys),
+    }),
   }),
-  route({
+  startTakeOver: request({
     ...post,
-    id: 'startTakeOver',
     path: '/take-over/start',
     summary: 'Take over a discovered cluster',
     description: 'The run has the `clusterId` of the new cluster.',
     exempt: 'request',
-    actions: ['takeOverAction'],
     starts: true,
-    body: Input.extend({
+    input: Input.extend({
       consent: z
         .object({
           accepted: z.array(z.string().max(100_000)).max(1000).default([]),
@@ -139,14 +138,15 @@ export const takeOverRoutes: ApiRoute[] = [
         })
         .default({ accepted: [] }),
     }),
-    response: Started,
-    handle: ({ body: { consent, ...input }, actor, once }) =>
+    output: Started,
+    audit: 'cluster.take-over',
+    run: ({ consent, ...input }, actor, { once }) =>
       once(input, async (also) => {
         const start = () =>
           takeOver({ ...input, ...consent }, actor, async (tx, runId) =>
             also?.(tx, { state: 'started', runId }),
           );
-        return { state: 'started', runId: await guardPassword(input, start) };
+        return { state: 'started', runId: await guarded(input, actor, start) };
       }),
   }),
-];
+};

@@ -2,10 +2,16 @@ import 'server-only';
 import { z } from 'zod';
 import { clusterPlugins } from '@/lib/cluster/plugins/inventory';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { listPluginFiles } from '@/lib/inventory/plugins/store';
+import {
+  addPluginFile,
+  deletePluginFile,
+  listPluginFiles,
+  PluginFileName,
+} from '@/lib/inventory/plugins/store';
 import { Paging, pageNewest, pageOf } from '../paging';
-import { type ApiRoute, route } from '../route';
+import { request } from '../request';
 import { Text, Time } from '../schemas';
+import { upload } from './packages';
 
 const PluginFile = z.object({
   id: z.string().describe('Pass it to the `install-plugin` operation as `fileId`.'),
@@ -37,29 +43,52 @@ const NodePlugins = z.object({
   loadedProblem: Text.optional(),
 });
 
-export const pluginRoutes: ApiRoute[] = [
-  route({
-    id: 'listPluginFiles',
+export const plugins = {
+  listPluginFiles: request({
     method: 'GET',
     path: '/clusters/{clusterId}/plugin-files',
     tag: 'Clusters',
     summary: 'List the uploaded plugins, modules and start-up scripts, newest first',
     role: 'operator',
-    query: Paging,
-    response: pageOf(PluginFile),
-    async handle({ params, query }) {
-      const { id } = await resolveCluster(params.clusterId);
-      return pageNewest(await listPluginFiles(id), query);
+    input: Paging,
+    output: pageOf(PluginFile),
+    async run({ clusterId, ...paging }) {
+      const { id } = await resolveCluster(clusterId);
+      return pageNewest(await listPluginFiles(id), paging);
     },
   }),
-  route({
-    id: 'getPlugins',
+  getPlugins: request({
     method: 'GET',
     path: '/clusters/{clusterId}/plugins',
     tag: 'Clusters',
     summary: 'Read the plugins that each node has installed and loaded',
     role: 'viewer',
-    response: z.object({ nodes: z.array(NodePlugins) }),
-    handle: async ({ params }) => clusterPlugins(await resolveCluster(params.clusterId)),
+    output: z.object({ nodes: z.array(NodePlugins) }),
+    run: async ({ clusterId }) => clusterPlugins(await resolveCluster(clusterId)),
+    forApi: (found) => found,
   }),
-];
+  uploadPluginFile: request({
+    ...upload,
+    path: '/clusters/{clusterId}/plugin-files/upload',
+    tag: 'Clusters',
+    summary: 'Upload a plugin, module or start-up script',
+    // Its code will run on hosts, so it needs the role that a package needs.
+    on: 'deck',
+    input: z.object({ name: PluginFileName.describe('The file name, which ends in .zip, .dos or .dom.') }),
+    audit: 'plugin.upload',
+    run: async ({ clusterId, name }, actor, { http }) => ({
+      id: await addPluginFile(http, clusterId, name, actor),
+    }),
+  }),
+  deletePluginFile: request({
+    method: 'POST',
+    role: 'operator',
+    exempt: 'deck-only',
+    path: '/plugin-files/{fileId}/delete',
+    tag: 'Clusters',
+    summary: 'Delete an uploaded plugin, module or start-up script',
+    description: 'The hosts keep what was installed.',
+    audit: 'plugin.delete',
+    run: ({ fileId }, actor) => deletePluginFile({ id: fileId }, actor),
+  }),
+};

@@ -3,14 +3,12 @@ import { z } from 'zod';
 import {
   enterClusterPassword,
   enterHostPassword,
-  NewPasswordInput,
   retryLogin,
 } from '@/lib/cluster/installations/sessions/fix-login';
 import { AcceptCertificateInput, acceptCertificate } from '@/lib/cluster/records/certificates';
-import { visibleConnections } from '@/lib/cluster/records/connection-problems';
+import { visibleConnections, visibleProblems } from '@/lib/cluster/records/connection-problems';
 import { rejectedLogins } from '@/lib/cluster/records/rejected-logins';
-import { forward } from '../forward';
-import { type ApiRoute, command, route } from '../route';
+import { request } from '../request';
 import { Time } from '../schemas';
 
 const Transport = z
@@ -44,75 +42,75 @@ const Connections = z.object({
   ),
 });
 
-const Password = NewPasswordInput.pick({ password: true });
+const Password = z.object({ password: z.string().min(1).max(200) });
 const HostLogin = z.object({ kind: z.enum(['ssh', 'sudo']).default('ssh') });
 
-const write = { tag: 'Connections', role: 'operator', exempt: 'first-aid' } as const;
+const write = { method: 'POST', tag: 'Connections', role: 'operator', exempt: 'first-aid' } as const;
 
-export const connectionRoutes: ApiRoute[] = [
-  route({
-    id: 'getConnections',
+export const connections = {
+  getConnections: request({
     method: 'GET',
     path: '/connections',
     tag: write.tag,
     summary: 'Get the rejected logins and the certificates of nodes',
     role: 'viewer',
     on: 'any',
-    response: Connections,
-    handle: ({ actor }) => visibleConnections(actor.access),
+    output: Connections,
+    run: (_, { access }) => visibleConnections(access),
   }),
-  command({
+  listConnectionProblems: request({
+    method: 'GET',
+    role: 'viewer',
+    on: 'any',
+    run: (_, { access }) => visibleProblems(access),
+  }),
+  retryClusterLogin: request({
     ...write,
-    id: 'retryClusterLogin',
     path: '/clusters/{clusterId}/login/retry',
     summary: 'Retry a stored DolphinDB password that was rejected',
-    actions: ['retryLoginAction'],
-    handle: ({ params, actor }) => retryLogin({ kind: 'dolphindb', targetId: params.clusterId }, actor),
+    audit: 'login.retry',
+    run: ({ clusterId }, actor) => retryLogin({ kind: 'dolphindb', targetId: clusterId }, actor),
   }),
-  command({
+  enterClusterPassword: request({
     ...write,
-    id: 'enterClusterPassword',
     path: '/clusters/{clusterId}/login/password',
     summary: 'Store the current password of Deck’s DolphinDB account, if the cluster accepts it',
-    actions: ['enterClusterPasswordAction'],
-    body: Password,
-    handle: ({ params, body, actor }) => enterClusterPassword({ ...body, targetId: params.clusterId }, actor),
+    input: Password,
+    audit: 'login.new-password',
+    run: ({ clusterId, password }, actor) => enterClusterPassword({ targetId: clusterId, password }, actor),
   }),
-  command({
+  retryHostLogin: request({
     ...write,
-    id: 'retryHostLogin',
     path: '/hosts/{hostId}/login/retry',
     summary: 'Retry a stored SSH or sudo login that was rejected',
-    actions: ['retryLoginAction'],
-    body: z.object({
+    input: z.object({
       kind: z.enum(['ssh', 'sudo']).optional().describe('By default SSH, and sudo too if it was rejected.'),
     }),
-    async handle({ params: { hostId: targetId }, body: { kind }, actor }) {
+    audit: 'login.retry',
+    async run({ hostId: targetId, kind }, actor) {
       const rejected = kind ? [] : (await rejectedLogins()).filter((each) => each.targetId === targetId);
       const kinds = rejected.length > 0 ? rejected.map((each) => each.kind) : [kind ?? 'ssh'];
       for (const each of kinds) await retryLogin({ kind: each, targetId }, actor);
     },
   }),
-  command({
+  enterHostPassword: request({
     ...write,
-    id: 'enterHostPassword',
     path: '/hosts/{hostId}/login/password',
     summary: 'Store a new SSH or sudo password in a host’s credential, if the host accepts it',
     role: 'administrator',
-    actions: ['enterHostPasswordAction'],
-    body: HostLogin.extend(Password.shape),
-    handle: ({ params, body, actor }) => enterHostPassword({ ...body, targetId: params.hostId }, actor),
+    input: HostLogin.extend(Password.shape),
+    audit: 'login.new-password',
+    run: ({ hostId, ...login }, actor) => enterHostPassword({ ...login, targetId: hostId }, actor),
   }),
-  forward({
+  acceptCertificate: request({
     ...write,
-    id: 'acceptCertificate',
     path: '/clusters/{clusterId}/certificates/accept',
     summary: 'Trust the certificate that nodes present now',
     description:
       'Take `sites` and the offered `fingerprint` from `/connections`. The fingerprint `plain` allows unencrypted logins.',
     role: 'administrator',
-    actions: ['acceptCertificateAction'],
     input: AcceptCertificateInput,
+    audit: 'cluster.pin-certificate',
     run: acceptCertificate,
   }),
-];
+};
