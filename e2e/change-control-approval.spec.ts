@@ -82,7 +82,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       await button(hers, 'Check').click();
       await expect(hers.getByText('A change freeze blocks this run until')).toBeVisible();
       await expect(hers.getByLabel('Reason to override the freeze')).toHaveCount(0);
-      await hers.getByLabel('Message to the approver').fill('CHG-1042');
+      await hers.getByLabel('Note or ticket').fill('CHG-1042');
       await hers.getByLabel('Type “market-data” to confirm').fill('market-data');
       for (const box of await hers.getByRole('checkbox').all()) await box.check();
       await button(hers, 'Request approval').click();
@@ -101,6 +101,10 @@ test('a directory user requests an upgrade during a freeze, a second user approv
         .getByRole('link', { name: /^Upgrade market-data/ })
         .click();
       await expect(his.getByText('CHG-1042')).toBeVisible();
+      await expect(his.getByText('1 request needs your approval.')).toBeVisible();
+      await expect(his.getByText('This review shows the cluster as it is now.')).toBeVisible({
+        timeout: MINUTE,
+      });
       await expect(await showSteps(his)).toContainText('Replace the binaries');
       await expect(button(his, 'Approve and start now')).toBeDisabled();
       expect(await findingsInBothThemes(his)).toEqual([]);
@@ -108,6 +112,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       await fillFreeze(page, clusterId, Date.now() + 30 * MINUTE, true);
       await button(page, 'Save').click();
       await expect(page.getByText('This freeze is shortened or removed')).toBeVisible();
+      await expect(page.getByRole('columnheader', { name: 'After' })).toBeVisible();
       // The administrator let both directory users in today, so neither can approve this.
       const command = ['approval-off', 'market-data', '--reason', 'No second user', '--data', deck.dataDir];
       const main = await bundled('lib/entry/cli/main.ts');
@@ -115,6 +120,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
         cwd: root,
         env: { ...process.env, ...deck.database },
       });
+      await expect(page.getByText('no longer valid', { exact: true })).toBeVisible({ timeout: MINUTE });
       const soon = Math.ceil((Date.now() + 45_000) / MINUTE) * MINUTE;
       await freezeUntil(page, clusterId, soon, true);
       await open(his, `/runs/requests/${requestId}`);
@@ -159,6 +165,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
           'dana change.request',
           'admin change.request',
           'approval-off change.emergency',
+          'schedule change.void',
           'omar change.approve',
           'dana change.started',
           'dana run.succeeded',

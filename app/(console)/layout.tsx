@@ -1,11 +1,13 @@
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
+import { ApprovalNotice } from '@/components/change-control/approval-notice';
 import { ConnectionBanner } from '@/components/cluster/connections/connection-banner';
 import { DeckNotices } from '@/components/entry/shell/deck-notices';
 import { KeyNotice } from '@/components/entry/shell/key-notice';
 import { RestoreNotice } from '@/components/entry/shell/restore-notice';
 import { Sidebar } from '@/components/entry/shell/sidebar';
 import { TabOwner } from '@/components/entry/shell/tab-owner';
+import { TokenNotice } from '@/components/entry/shell/token-notice';
 import { UserMenu } from '@/components/entry/shell/user-menu';
 import { DiskNotice } from '@/components/monitoring/status/disk-notice';
 import { LiveProvider } from '@/components/monitoring/status/live-provider';
@@ -16,6 +18,7 @@ import { getT } from '@/lib/core/i18n/locale';
 import { roleNames } from '@/lib/core/roles';
 import { needsFirstUser } from '@/lib/identity/auth/create-user';
 import { currentUser, signInPath } from '@/lib/identity/auth/session';
+import { unseenExpiries } from '@/lib/identity/tokens/tokens';
 import { ownState } from '@/lib/monitoring/status/own-state';
 import { liveNow } from '@/lib/monitoring/status/status';
 import { shownHold } from '@/lib/platform/settings/restore-hold';
@@ -48,6 +51,8 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
             <ConnectionBanner initial={await visibleProblems(user.access)} />
             <DeckNotices role={user.role} state={ownState()} />
             {asksForKey ? <KeyNotice /> : null}
+            <TokenNotice names={await unseenExpiries(user.id, user.access)} />
+            <ApprovalNotice user={user} />
             {held.length > 0 ? (
               <RestoreNotice count={held.length} mayConfirm={user.access.deck === 'administrator'} />
             ) : null}

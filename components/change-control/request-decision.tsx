@@ -1,9 +1,8 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { useEffect, useState } from 'react';
-import { send, useAction } from '@/components/form/use-action';
-import { DryRun } from '@/components/operations/review/dry-run';
+import { lazy, useEffect, useState } from 'react';
+import { useAction } from '@/components/form/use-action';
 import { ChooseTime, StartFields } from '@/components/operations/review/start-fields';
 import { checkTerms, noTerms } from '@/components/operations/review/start-terms';
 import { Button } from '@/components/ui/button';
@@ -11,9 +10,19 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
 import type { ApproverControl } from '@/lib/change-control/schemas';
+import type { Difference } from '@/lib/core/differences';
 import { useT, useZone } from '@/lib/core/i18n/client';
 
 const REFRESH_MS = 5000;
+
+/** It brings the labels of all fields, and only a setting's request needs it. */
+const Differences = lazy(async () => ({
+  default: (await import('@/components/ui/differences')).Differences,
+}));
+
+export function SettingDifferences({ changes }: { changes: Difference[] }) {
+  return <Differences changes={changes} />;
+}
 
 /** Reloads the page's data while a request is open, because another user or the scheduler may close it. */
 export function RefreshWhileOpen() {
@@ -38,10 +47,6 @@ export function WithdrawRequest({ which }: { which: Which }) {
       </Button>
     </>
   );
-}
-
-export function RequestDryRun({ which }: { which: Which }) {
-  return <DryRun request={which} preview={(input) => send('dryRunRequest', input)} />;
 }
 
 interface Props {

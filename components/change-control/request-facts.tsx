@@ -46,7 +46,8 @@ export async function RequestFacts({ request }: { request: RequestView }) {
     pending && t({ en: 'As soon as it is approved', zh: '批准后立即执行' })
   );
   const expiry = pending ? <Time at={request.expiresAt} exact /> : null;
-  const options = review.parameters
+  // A setting's changes show the same values.
+  const options = (review.changes ? [] : review.parameters)
     .filter(([name, value]) => name !== 'note' || value !== request.note)
     .map(([name, value]) => [t(detailWords(name)), valueWords(parsed(value), locale)])
     .filter(([, value]) => value !== '')
@@ -57,7 +58,7 @@ export async function RequestFacts({ request }: { request: RequestView }) {
     [{ en: 'State', zh: '状态' }, badge],
     [{ en: 'Cluster', zh: '集群' }, cluster],
     [{ en: 'Requested by', zh: '申请人' }, byAt(named(request.requestedBy), request.createdAt)],
-    [{ en: 'Message', zh: '申请说明' }, request.note],
+    [{ en: 'Note', zh: '备注' }, request.note],
     [{ en: 'Approved by', zh: '审批人' }, byAt(named(request.approvedBy), request.approvedAt)],
     [closer, byAt(named(request.closedBy), request.endedAt)],
     [{ en: 'Comment', zh: '审批意见' }, request.comment],

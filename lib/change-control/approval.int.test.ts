@@ -44,7 +44,7 @@ async function approvedForLater() {
 test('a request made during a freeze can be approved for later, and starts once when the freeze ends', async () => {
   await setRules({ ...tradingHours, approval: true });
   await db().alertChannel.create({ data: { name: 'desk', kind: 'webhook', config: {} } });
-  const which = await request(scene.olga, { note: 'CHG-17' });
+  const which = await request({ ...scene.olga, note: 'CHG-17' });
   expect(await db().announcement.findMany()).toMatchObject([
     { content: { event: 'change.request', path: `/runs/requests/${which.id}` } },
   ]);
@@ -63,8 +63,8 @@ test('a request made during a freeze can be approved for later, and starts once 
   expect((await audit()).slice(1, 5)).toEqual([
     'olga change.request ok',
     'otto change.approve ok',
-    'olga run.create ok',
-    'olga change.started ok',
+    'olga run.create begun',
+    'olga change.started begun',
   ]);
 });
 

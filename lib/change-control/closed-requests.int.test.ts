@@ -100,6 +100,6 @@ test.each([
   const which = await request(scene.olga);
   await close(which);
   expect(await outcome(approveRequest(which, scene.olga))).toBe(code);
-  expect((await audit()).includes('olga change.approve refused')).toBe(code === 'CHANGE-SELF-APPROVAL');
+  expect(await audit()).toContain('olga change.approve refused');
   expect(await runs()).toEqual([]);
 });

@@ -1,28 +1,33 @@
 import 'server-only';
-import { isNotVisible } from '@/lib/core/access';
 import { AppError, isAppError } from '@/lib/core/errors';
-import { isTokenWaiting } from '@/lib/identity/tokens/authenticate';
 import { auditDenied } from '@/lib/platform/audit/denied';
 import { type Actor, about } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type ChangeRequest, Prisma } from '@/lib/platform/db/generated/client';
-import { refuseHeldRequest } from '@/lib/platform/settings/restore-hold';
 import { previewOf } from '@/lib/runs/outline';
 import type { PlanPreview } from '@/lib/runs/outline-view';
 import { json } from '@/lib/runs/store';
-import { badStartTime, frozen, notOpen, planChanged, rightsLost, selfApproval, selfOverride } from './errors';
+import { isRequester, objectionTo } from './approvers';
+import { badStartTime, frozen, notOpen } from './errors';
 import { recordEvent } from './events';
-import { hasFingerprint } from './fingerprint';
-import { dependenceOf } from './independence';
-import { type ExaminedIntent, examineForCluster } from './intent';
-import { addedOverride, requestOverride } from './override';
-import { identityOf, withRole } from './rights';
+import { lapseOf } from './lapse';
+import { addedOverride, overrideTitle, requestOverride } from './override';
+import { samePlan } from './review-now';
+import { expiryBefore, identityOf } from './rights';
 import { rulesOf } from './rules';
 import { startDue } from './scheduler';
 import type { Approved, RequestRef, RequestSummary, Started, StartOptions } from './schemas';
 import { applySetting } from './setting-requests';
 import { isSetting } from './settings';
-import { closeRequest, GRACE_MS, type Override, overrideDetails, partiesOf, payloadOf } from './store';
+import {
+  closeRequest,
+  failRequest,
+  GRACE_MS,
+  type Override,
+  overrideDetails,
+  partiesOf,
+  payloadOf,
+} from './store';
 import { blockingFreeze, overrideAt, overrideOf, startTimeOf } from './timing';
 
 const findRequest = ({ clusterId, id }: RequestRef) =>
@@ -33,62 +38,29 @@ const findRequest = ({ clusterId, id }: RequestRef) =>
 
 type FoundRequest = Awaited<ReturnType<typeof findRequest>>;
 
-/** Returns whether planning failed permanently. An object that is only hidden from the approver still exists. */
-const isOutdated = (error: unknown) =>
-  isAppError(error) && ['CHANGE-PLAN-CHANGED', 'NOT-FOUND'].includes(error.code) && !isNotVisible(error);
-
-/** A token acts under its owner's id, so this also covers the requester's tokens. */
-const isRequester = (row: ChangeRequest, actor: Actor) => partiesOf(row).requester.userId === actor.userId;
-
-/** Plans the request again. If the plan has changed, voids the request and throws CHANGE-PLAN-CHANGED. */
-async function samePlan(row: ChangeRequest, actor: Actor): Promise<ExaminedIntent> {
-  const { intent, fingerprint } = payloadOf(row);
-  try {
-    const subject = await examineForCluster(intent, actor);
-    if (hasFingerprint(subject, fingerprint)) return subject;
-  } catch (thrown) {
-    if (!isOutdated(thrown)) throw thrown;
-  }
-  const error = planChanged();
-  await closeRequest(row, { state: 'void', error });
-  throw error;
-}
-
-/** Returns why the actor is not a second person for the request, or for the override that an approver added to it. */
-async function objectionTo(
-  row: ChangeRequest,
-  actor: Actor,
-  added?: Override,
-): Promise<AppError | undefined> {
-  if (!actor.userId) return selfApproval();
-  if (added?.by.userId === actor.userId) return selfOverride();
-  const dependence = added && (await dependenceOf(row.clusterId, added.by, actor));
-  if (isRequester(row, actor)) return added ? dependence : selfApproval();
-  return dependence ?? dependenceOf(row.clusterId, partiesOf(row).requester, actor);
-}
-
-/** Throws unless the actor is a second person. */
-async function requireSecondUser(row: FoundRequest, actor: Actor, added?: Override): Promise<void> {
-  const { id, clusterId, title } = row;
-  const error = await objectionTo(row, actor, added);
-  if (!error) return;
-  await auditDenied(actor, {
-    action: 'change.approve',
-    ...about('cluster', clusterId, row.cluster.name),
-    details: { title, requestId: id, code: error.code },
+/** Voids the request under the actor's name if `work` finds it out of date. */
+const voiding = <T>(row: ChangeRequest, actor: Actor, work: Promise<T>): Promise<T> =>
+  work.catch(async (error: unknown) => {
+    if (isAppError(error) && error.code === 'CHANGE-PLAN-CHANGED') await failRequest(row, error, actor);
+    throw error;
   });
-  throw error;
-}
 
-/** Closes the request and throws if its requester could no longer start the run. */
-async function requireRequester(row: ChangeRequest): Promise<void> {
-  const { requester } = partiesOf(row);
-  if (await withRole(requester, row.clusterId, 'operator')) return;
-  // The scheduler waits for a token that may work again.
-  if (requester.token && (await isTokenWaiting(requester.token.id))) return;
-  const error = rightsLost(requester.userName);
-  await closeRequest(row, { state: 'blocked', error });
-  throw error;
+/** Throws unless the actor may approve the request. Closes it and throws if it can no longer take effect. */
+async function requireApprovable(row: FoundRequest, actor: Actor, added?: Override): Promise<void> {
+  const { id, clusterId, title } = row;
+  const objection = await objectionTo(row, actor, added);
+  if (objection) {
+    await auditDenied(actor, {
+      action: 'change.approve',
+      ...about('cluster', clusterId, row.cluster.name),
+      details: { title, requestId: id, code: objection.code, reason: objection.text },
+    });
+    throw objection;
+  }
+  const lapse = await lapseOf(row);
+  if (!lapse) return;
+  await failRequest(row, lapse, actor);
+  throw lapse;
 }
 
 /** Returns what became of an approved request. Throws the error that closed it, if any. */
@@ -117,11 +89,9 @@ function approvedTime({ startAt: requested }: ChangeRequest, chosen: string | un
 export async function approveRequest(input: RequestRef & StartOptions, actor: Actor): Promise<Approved> {
   const row = await findRequest(input);
   const { id, clusterId, title } = row;
-  if (row.state !== 'pending' || row.expiresAt <= new Date()) throw notOpen();
-  await refuseHeldRequest(id);
   const rules = await rulesOf(clusterId);
   const added = addedOverride(row, rules, input.startAt ? new Date(input.startAt) : undefined);
-  await requireSecondUser(row, actor, added);
+  await requireApprovable(row, actor, added);
   const intent: { kind: string } = payloadOf(row).intent;
   if (isSetting(intent)) {
     if (input.startAt)
@@ -129,12 +99,14 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
         en: 'A setting takes effect as soon as it is approved, so it cannot have a start time.',
         zh: '设置在批准后立即生效，不能指定开始时间。',
       });
-    await applySetting(row, intent, actor, input.note);
+    await voiding(row, actor, applySetting(row, intent, actor, input.note));
     return { state: 'applied', requestId: id };
   }
-  await requireRequester(row);
   const later = approvedTime(row, input.startAt);
-  const subject = await samePlan(row, actor);
+  const { requester } = partiesOf(row);
+  const expiry = (await expiryBefore(db(), requester, later)) ?? (await expiryBefore(db(), actor, later));
+  if (expiry) throw expiry;
+  const subject = await voiding(row, actor, samePlan(row, actor));
   const startAt = later ?? new Date();
   const freeze = blockingFreeze(rules, subject, startAt);
   const given = await overrideOf(clusterId, freeze, input.overrideReason, actor);
@@ -145,13 +117,14 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
     await requestOverride(row, { override: given, startAt: later, note: input.note }, actor);
     return { state: 'waiting', requestId: id };
   }
-  const approver = added && isRequester(row, actor) ? added.by : actor;
+  // The requester approves only the override. The administrator who added it has approved the run.
+  const overrider = isRequester(row, actor) ? added?.by : undefined;
   await db().$transaction(async (tx) => {
     const { count } = await tx.changeRequest.updateMany({
       where: { id, state: 'pending', expiresAt: { gt: new Date() } },
       data: {
         state: 'scheduled',
-        approver: json(identityOf(approver)),
+        approver: json(identityOf(overrider ?? actor)),
         approvedAt: new Date(),
         comment: input.note || row.comment,
         override: override ? json(override) : Prisma.DbNull,
@@ -160,11 +133,16 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
       },
     });
     if (count === 0) throw notOpen();
-    const requester = partiesOf(row).requester.userName;
-    const details = { title, requester, startAt, note: input.note, ...overrideDetails(override) };
+    const details = {
+      title: overrider ? overrideTitle(row) : title,
+      requester: (overrider ?? requester).userName,
+      startAt,
+      note: input.note,
+      ...overrideDetails(override),
+    };
     await recordEvent(tx, actor, { action: 'change.approve', clusterId, requestId: id, details });
   });
-  if (!later) await startDue(await findRequest(input));
+  if (!later) await startDue(await findRequest(input), actor);
   return outcomeOf(await findRequest(input));
 }
 
@@ -189,7 +167,7 @@ export async function withdrawRequest(input: RequestRef, actor: Actor): Promise<
   if (!(await closeRequest(row, { state: 'withdrawn', by: actor }))) throw notOpen();
 }
 
-/** Returns the commands and file differences of an open request, compared with the hosts now. Throws as `samePlan`. */
+/** Returns the commands and file differences of an open request, compared with the hosts now. Voids it if its plan has changed. */
 export async function dryRunRequest(input: RequestRef, actor: Actor): Promise<PlanPreview> {
   const row = await findRequest(input);
   if (isSetting(payloadOf(row).intent))
@@ -197,5 +175,5 @@ export async function dryRunRequest(input: RequestRef, actor: Actor): Promise<Pl
       en: 'This request changes a setting, so it has no plan.',
       zh: '该申请修改的是设置，没有执行计划。',
     });
-  return previewOf(input.clusterId, (await samePlan(row, actor)).plan);
+  return previewOf(input.clusterId, (await voiding(row, actor, samePlan(row, actor))).plan);
 }

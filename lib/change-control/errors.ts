@@ -89,6 +89,16 @@ export const rightsLost = (user: string): AppError =>
     remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
   });
 
+export const tokenExpires = (name: string): AppError =>
+  new AppError('CHANGE-TOKEN-EXPIRES', {
+    en: `The API token ${name} expires before the start time, so the run could not start.`,
+    zh: `API 令牌 ${name} 将在开始时间之前过期，届时任务无法开始。`,
+    remedy: {
+      en: 'Choose an earlier start time, or use a token that is still valid then.',
+      zh: '请选择更早的开始时间，或改用届时仍有效的令牌。',
+    },
+  });
+
 export const missed = (): AppError =>
   new AppError('CHANGE-MISSED', {
     en: 'The run could not start within 15 minutes of its scheduled time. Either Deck was not running, or the cluster was busy with another operation.',

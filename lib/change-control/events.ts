@@ -30,7 +30,9 @@ export async function recordEvent(
 ): Promise<void> {
   const { name } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
   // Through JSON, so that times read the same in the message as in the audit log.
-  const details = JSON.parse(JSON.stringify({ ...event.details, requestId }));
+  const details = JSON.parse(
+    JSON.stringify({ ...event.details, ...(actor.note && { note: actor.note }), requestId }),
+  );
   const entry = { ...event, ...about('cluster', clusterId, name), details };
   await writeAudit(tx, actor, entry);
   const lines = (locale: Locale, colon: string) =>

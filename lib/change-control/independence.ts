@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Difference } from '@/lib/core/differences';
 import { AppError } from '@/lib/core/errors';
 import { providerActor } from '@/lib/identity/sign-in/identities';
 import { limitsOf } from '@/lib/identity/sign-in/limits';
@@ -17,6 +18,7 @@ interface Details {
   changed?: string[];
   approval?: boolean;
   before?: { approval?: boolean };
+  changes?: Difference[];
 }
 
 const detailsOf = ({ details }: AuditEntry) => (details ?? {}) as Details;
@@ -55,8 +57,15 @@ function replay(entries: AuditEntry[], users: { id: string; source: string }[]):
   return (id) => controllers(id).filter((each) => !providers.has(each));
 }
 
-const turnsApprovalOn = (entry: AuditEntry) =>
-  entry.action === 'change.rules' && detailsOf(entry).approval && !detailsOf(entry).before?.approval;
+function turnsApprovalOn(entry: AuditEntry): boolean {
+  if (entry.action !== 'change.rules') return false;
+  const { changes, approval, before } = detailsOf(entry);
+  // Older entries hold all the settings instead of the changes.
+  return (
+    changes?.some(({ field, after }) => field[0] === 'approval' && after) ??
+    Boolean(approval && !before?.approval)
+  );
+}
 
 const dependent = (name: string) =>
   new AppError('CHANGE-APPROVER-DEPENDENT', {

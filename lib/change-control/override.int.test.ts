@@ -1,4 +1,5 @@
 // @needs hosts=0
+
 import { beforeEach, expect, test, vi } from 'vitest';
 import { authenticate } from '@/lib/identity/tokens/authenticate';
 import { createToken } from '@/lib/identity/tokens/tokens';
@@ -6,8 +7,9 @@ import { db } from '@/lib/platform/db/client';
 import { monday, tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
 import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
+import { approverControl } from './approvers';
 import { approveRequest } from './decide';
-import { approverControl, getRequest } from './queries';
+import { getRequest } from './queries';
 import { processRequests } from './scheduler';
 import type { RequestRef, StartOptions } from './schemas';
 
@@ -35,7 +37,7 @@ test.each(['olga', 'otto'] as const)('an approver’s override waits until %s ap
     overriddenBy: 'ada',
     overrideUntil: monday('15:00'),
   });
-  expect(await approverControl(which, 'operator')).toMatchObject({ overriderId: scene.ada.userId });
+  expect(await approverControl(which, scene.otto)).toMatchObject({ overriderId: scene.ada.userId });
   expect(await approveRequest(which, scene[second])).toMatchObject({ state: 'started' });
   expect((await lastRun()).status).toBe('succeeded');
   expect((await getRequest(which, 'viewer')).approvedBy).toBe(second === 'olga' ? 'ada' : 'otto');

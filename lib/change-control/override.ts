@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
@@ -18,13 +19,19 @@ export function addedOverride(row: ChangeRequest, rules: ChangeRules, at?: Date)
   return rules.approval && override?.by.userId !== requester.userId ? overrideAt(override, at) : undefined;
 }
 
+/** Names an added override in the audit log, where neither user may seem to approve their own request. */
+export function overrideTitle({ title }: ChangeRequest): Text {
+  const { en, zh } = title as unknown as Text;
+  return { en: `Override the freeze: ${en}`, zh: `在冻结期内强制执行：${zh}` };
+}
+
 /** Adds an approver's override to a request, which then waits for a second user. Throws CHANGE-NOT-OPEN. */
 export async function requestOverride(
   row: ChangeRequest,
   { override, startAt, note }: { override: Override; startAt: Date | undefined; note: string | undefined },
   actor: Actor,
 ): Promise<void> {
-  const { id, clusterId, title } = row;
+  const { id, clusterId } = row;
   await db().$transaction(async (tx) => {
     const { count } = await tx.changeRequest.updateMany({
       where: { id, state: 'pending', expiresAt: { gt: new Date() } },
@@ -36,7 +43,7 @@ export async function requestOverride(
     });
     if (count === 0) throw notOpen();
     const requester = partiesOf(row).requester.userName;
-    const details = { title, requester, startAt, note, ...overrideDetails(override) };
+    const details = { title: overrideTitle(row), requester, startAt, note, ...overrideDetails(override) };
     await recordEvent(tx, actor, { action: 'change.request', clusterId, requestId: id, details });
   });
 }

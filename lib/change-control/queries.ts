@@ -3,18 +3,8 @@ import { hideSecrets } from '@/lib/core/config/secret-values';
 import { hasRole, type RoleName } from '@/lib/core/roles';
 import { db } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
-import { freezesFrom } from './calendar';
-import { addedOverride } from './override';
-import { rulesOf } from './rules';
-import type {
-  ApproverControl,
-  RequestRef,
-  RequestState,
-  RequestSummary,
-  RequestView,
-  StoredReview,
-} from './schemas';
-import { openStates, partiesOf } from './store';
+import type { RequestRef, RequestState, RequestSummary, RequestView } from './schemas';
+import { openStates, partiesOf, reviewedOf } from './store';
 
 const include = { cluster: { select: { name: true } } } as const;
 
@@ -84,7 +74,7 @@ export async function listRequests({
 /** Returns a request with the review that its requester saw. Viewers see no secrets. Throws NOT-FOUND. */
 export async function getRequest({ clusterId, id }: RequestRef, reader: RoleName): Promise<RequestView> {
   const row = await db().changeRequest.findFirstOrThrow({ where: { id, clusterId }, include });
-  const review = row.reviewed as unknown as StoredReview;
+  const review = reviewedOf(row);
   return { ...summaryOf(row), review: hasRole(reader, 'operator') ? review : hideSecrets(review) };
 }
 
@@ -94,24 +84,3 @@ export async function clusterOfRequest(id: string): Promise<string | undefined> 
 
 export const countOpenRequests = (clusterId: string): Promise<number> =>
   db().changeRequest.count({ where: { clusterId, state: { in: openStates } } });
-
-/** Returns the freezes that an approver must plan around. Leaves out one that the request overrides. */
-export async function approverControl(
-  { clusterId, id }: RequestRef,
-  reader: RoleName,
-): Promise<ApproverControl> {
-  const row = await db().changeRequest.findFirstOrThrow({ where: { id, clusterId } });
-  const { disruptive, estimateMs } = row.reviewed as unknown as StoredReview;
-  const { override } = partiesOf(row);
-  const rules = await rulesOf(clusterId);
-  const all = disruptive ? freezesFrom(rules, Date.now()) : [];
-  const freezes = all.filter(({ to }) => to !== override?.until);
-  return {
-    approval: false,
-    freezes,
-    estimateMs,
-    mayOverride: hasRole(reader, 'administrator'),
-    overrideWaits: rules.approval,
-    overriderId: row.state === 'pending' ? addedOverride(row, rules)?.by.userId : undefined,
-  };
-}

@@ -3,11 +3,13 @@ import { tokensOf, unapproved } from '@/lib/core/consent';
 import { AppError, isAppError, isDatabaseCode, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import type { RoleName } from '@/lib/core/roles';
+import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { factsChanged } from '@/lib/operations/review/refusal';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
+import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { roleFor } from '@/lib/runs/guards';
 import { blockingRuns } from '@/lib/runs/transitions';
 import { missed, notOpen, planChanged, rightsLost } from './errors';
@@ -15,9 +17,9 @@ import { recordEvent } from './events';
 import { hasFingerprint } from './fingerprint';
 import { holdOf } from './hold';
 import { type ExaminedIntent, examineIntent, type Intent } from './intent';
+import { lapseOf } from './lapse';
 import { withRole } from './rights';
-import type { StoredReview } from './schemas';
-import { closeRequest, openStates, partiesOf, payloadOf } from './store';
+import { closeRequest, failRequest, openStates, partiesOf, payloadOf, reviewedOf } from './store';
 import { overrideAt } from './timing';
 
 /** Clusters for which this process is starting a request. This only saves work: `claim` makes a request start once. */
@@ -37,7 +39,11 @@ async function claim(tx: Tx, row: ChangeRequest, runId: string): Promise<void> {
   if (count === 0) throw notOpen();
   const { requester, approver } = partiesOf(row);
   const details = { runId, title, approver: approver?.userName };
-  await recordEvent(tx, requester, { action: 'change.started', clusterId, requestId: id, details });
+  await recordEvent(
+    tx,
+    { ...requester, note: row.note },
+    { action: 'change.started', outcome: 'begun', clusterId, requestId: id, details },
+  );
 }
 
 /** No one is there to try again, and one slow response, as when Deck has just started, would cost the whole window. */
@@ -52,16 +58,16 @@ async function examineTwice(intent: Intent, actor: Actor): Promise<ExaminedInten
 async function startRequest(row: ChangeRequest): Promise<void> {
   const { requester, approver, ...parties } = partiesOf(row);
   const override = overrideAt(parties.override);
-  const actor = await requireRights(requester, row.clusterId, 'operator');
-  if (approver) await requireRights(approver, row.clusterId, 'operator');
-  if (override) await requireRights(override.by, row.clusterId, 'administrator');
+  const lapse = await lapseOf(row);
+  if (lapse) throw lapse;
+  const actor = { ...(await requireRights(requester, row.clusterId, 'operator')), note: row.note };
   const { intent, fingerprint } = payloadOf(row);
   const subject = await examineTwice(intent, actor);
   const role = roleFor(subject.plan);
   if (approver && role) await requireRights(approver, row.clusterId, role);
   if (!hasFingerprint(subject, fingerprint)) throw planChanged();
   const { findings, word } = subject.review;
-  const [unseen] = unapproved(findings, (row.reviewed as unknown as StoredReview).findings);
+  const [unseen] = unapproved(findings, reviewedOf(row).findings);
   if (unseen) throw factsChanged(unseen);
   // The requester may have lost the role that a question needs.
   await subject.requireConsent({ accepted: tokensOf(findings), word }, actor);
@@ -82,8 +88,11 @@ const missedOnHold = (): AppError =>
     },
   });
 
-/** Starts a request that is due, or closes it with the reason why it cannot start. It keeps waiting while it is on hold or its cluster is busy. */
-export async function startDue(row: ChangeRequest): Promise<void> {
+/**
+ * Starts a request that is due, or closes it with the reason why it cannot start. It keeps waiting while it is on hold
+ * or its cluster is busy. `approver` has just approved it for now.
+ */
+export async function startDue(row: ChangeRequest, approver?: Actor): Promise<void> {
   const { clusterId } = row;
   if (starting().has(clusterId)) return;
   starting().add(clusterId);
@@ -102,25 +111,31 @@ export async function startDue(row: ChangeRequest): Promise<void> {
     if (!isAppError(thrown))
       logger().error({ err: thrown, code: error.code }, 'a scheduled run could not start');
     if (error.code === 'RUN-ACTIVE' || isDatabaseCode(error.code)) return;
-    await closeRequest(row, { state: error.code === 'CHANGE-PLAN-CHANGED' ? 'void' : 'blocked', error });
+    await failRequest(row, error, approver);
   } finally {
     starting().delete(clusterId);
   }
 }
 
-/** Starts the requests that are due, and closes those that have expired. Clusters do not wait for each other. */
+async function closeIfLapsed(row: ChangeRequest): Promise<void> {
+  // After a restore of Deck, the records may be out of date.
+  const lapse = !(await isHeld('request', row.id)) && (await lapseOf(row));
+  if (lapse) await failRequest(row, lapse);
+}
+
+/** Starts the requests that are due, and closes those that can no longer start. Clusters do not wait for each other. */
 export async function processRequests(): Promise<void> {
   const now = new Date();
-  const due = await db().changeRequest.findMany({
-    where: {
-      state: { in: openStates },
-      OR: [{ expiresAt: { lte: now } }, { state: 'scheduled', startAt: { lte: now } }],
-    },
+  const open = await db().changeRequest.findMany({
+    where: { state: { in: openStates } },
     orderBy: [{ expiresAt: 'asc' }, { createdAt: 'asc' }],
   });
+  const isDue = ({ state, startAt, expiresAt }: ChangeRequest): boolean =>
+    expiresAt <= now || (state === 'scheduled' && startAt !== null && startAt <= now);
   await Promise.all(
-    [...new Set(due.map(({ clusterId }) => clusterId))].map(async (clusterId) => {
-      for (const row of due) if (row.clusterId === clusterId) await startDue(row);
+    [...new Set(open.map(({ clusterId }) => clusterId))].map(async (clusterId) => {
+      for (const row of open.filter((each) => each.clusterId === clusterId))
+        await (isDue(row) ? startDue(row) : closeIfLapsed(row).catch(noteFault));
     }),
   );
 }

@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import type { Difference } from '@/lib/core/differences';
 import type { Finding } from '@/lib/core/finding';
 import { Moment } from '@/lib/core/input/dates';
 import type { RemedyTarget } from '@/lib/core/remedies/target';
+import type { RoleName } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
 import type { PlanSummary, StageOutline } from '@/lib/runs/outline-view';
 import type { Freeze } from './calendar';
@@ -136,6 +138,10 @@ export interface StoredReview {
   meaning?: Text[] | undefined;
   /** The operation's input without secrets, as pairs of name and value. */
   parameters: [string, string][];
+  /** All that a setting's request changes. Absent in requests of earlier versions. */
+  changes?: Difference[] | undefined;
+  /** The role that the plan needs, if it is above the operator's. Absent in requests of earlier versions. */
+  role?: RoleName | undefined;
   disruptive: boolean;
   /** The run needs no approval on any cluster. */
   isRoutine?: boolean;

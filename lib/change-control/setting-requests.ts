@@ -1,21 +1,36 @@
 import 'server-only';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { differences } from '@/lib/core/differences';
+import { AppError } from '@/lib/core/errors';
 import { publicError } from '@/lib/core/http/http';
 import { sha256 } from '@/lib/core/sha256';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import { json } from '@/lib/runs/store';
-import { notOpen, planChanged, rightsLost } from './errors';
+import { notOpen, planChanged } from './errors';
 import { recordEvent } from './events';
 import { parametersOf } from './intent';
-import { identityOf, withRole } from './rights';
+import { identityOf } from './rights';
 import { rulesOf } from './rules';
+import type { StoredReview } from './schemas';
 import { examineSetting, type SettingChange, type SettingIntent } from './settings';
-import { closeRequest, partiesOf, payloadOf, storeRequest } from './store';
+import { partiesOf, payloadOf, storeRequest } from './store';
 import { requestPath } from './words';
 
-const fingerprintOf = ({ current }: SettingChange) => sha256(JSON.stringify(current));
+const fingerprintOf = (value: unknown): string => sha256(JSON.stringify(value));
+
+/** Returns all that the approver of a setting needs to see. */
+export const settingReview = ({ weakens, values = {}, shown }: SettingChange): StoredReview => ({
+  findings: [],
+  stages: [],
+  diffs: [],
+  meaning: weakens,
+  parameters: parametersOf(values),
+  changes: differences(shown?.before, shown?.after),
+  disruptive: false,
+  estimateMs: 0,
+  isSetting: true,
+});
 
 const requested = (requestId: string) =>
   new AppError('CHANGE-REQUESTED', {
@@ -45,19 +60,10 @@ export async function changeSetting(intent: SettingIntent, actor: Actor): Promis
     const request = {
       clusterId,
       title: change.title,
-      payload: { intent, fingerprint: fingerprintOf(change) },
-      review: {
-        findings: [],
-        stages: [],
-        diffs: [],
-        meaning: change.weakens,
-        parameters: parametersOf(change.values ?? {}),
-        disruptive: false,
-        estimateMs: 0,
-        isSetting: true,
-      },
+      payload: { intent, fingerprint: fingerprintOf(change.exactly ?? change.current) },
+      review: settingReview(change),
       needsApproval: true,
-      note: change.note ?? '',
+      note: [change.note, actor.note].filter(Boolean).join('\n'),
     };
     return storeRequest(tx, request, actor);
   });
@@ -65,15 +71,16 @@ export async function changeSetting(intent: SettingIntent, actor: Actor): Promis
 }
 
 /** Throws CHANGE-PLAN-CHANGED if the setting has changed since the request, or is gone. */
-async function sameChange(tx: Tx, row: ChangeRequest, intent: SettingIntent): Promise<SettingChange> {
+export async function sameChange(tx: Tx, row: ChangeRequest, intent: SettingIntent): Promise<SettingChange> {
   const change = await examineSetting(tx, intent).catch((error: unknown) => {
     throw publicError(error).code === 'NOT-FOUND' ? planChanged() : error;
   });
-  if (fingerprintOf(change) !== payloadOf(row).fingerprint) throw planChanged();
+  const { current, exactly = current } = change;
+  if (![exactly, current].map(fingerprintOf).includes(payloadOf(row).fingerprint)) throw planChanged();
   return change;
 }
 
-/** Applies a requested setting in its requester's name. Closes the request and throws if it can no longer be applied. */
+/** Applies a requested setting in its requester's name. Throws CHANGE-PLAN-CHANGED, as `sameChange` does. */
 export async function applySetting(
   row: ChangeRequest,
   intent: SettingIntent,
@@ -82,32 +89,22 @@ export async function applySetting(
 ): Promise<void> {
   const { id, clusterId, title } = row;
   const { requester } = partiesOf(row);
-  try {
-    const { role } = await sameChange(db(), row, intent);
-    if (!(await withRole(requester, clusterId, role))) throw rightsLost(requester.userName);
-    await db().$transaction(async (tx) => {
-      const now = new Date();
-      const { count } = await tx.changeRequest.updateMany({
-        where: { id, state: 'pending', expiresAt: { gt: now } },
-        data: {
-          state: 'applied',
-          approver: json(identityOf(approver)),
-          approvedAt: now,
-          endedAt: now,
-          comment: note,
-          payloadSealed: null,
-        },
-      });
-      if (count === 0) throw notOpen();
-      const details = { title, requester: requester.userName, note };
-      await recordEvent(tx, approver, { action: 'change.approve', clusterId, requestId: id, details });
-      await (await sameChange(tx, row, intent)).apply(requester);
+  await db().$transaction(async (tx) => {
+    const now = new Date();
+    const { count } = await tx.changeRequest.updateMany({
+      where: { id, state: 'pending', expiresAt: { gt: now } },
+      data: {
+        state: 'applied',
+        approver: json(identityOf(approver)),
+        approvedAt: now,
+        endedAt: now,
+        comment: note,
+        payloadSealed: null,
+      },
     });
-  } catch (error) {
-    if (isAppError(error) && error.code === 'CHANGE-PLAN-CHANGED')
-      await closeRequest(row, { state: 'void', error });
-    if (isAppError(error) && error.code === 'CHANGE-RIGHTS-LOST')
-      await closeRequest(row, { state: 'blocked', error });
-    throw error;
-  }
+    if (count === 0) throw notOpen();
+    const details = { title, requester: requester.userName, note };
+    await recordEvent(tx, approver, { action: 'change.approve', clusterId, requestId: id, details });
+    await (await sameChange(tx, row, intent)).apply({ ...requester, note: row.note });
+  });
 }

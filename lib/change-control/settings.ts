@@ -4,7 +4,11 @@ import { AppError } from '@/lib/core/errors';
 import type { RoleName } from '@/lib/core/roles';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
-import { backupSettings, storeBackupSettings } from '@/lib/operations/metadata-backup/settings';
+import {
+  backupSettings,
+  shownBackupSettings,
+  storeBackupSettings,
+} from '@/lib/operations/metadata-backup/settings';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 import { serverVersionOf } from '@/lib/runs/waivers';
@@ -16,6 +20,7 @@ import {
   invalidPolicy,
   type PolicyFields,
   removePolicy,
+  shownPolicy,
   storePolicy,
 } from '@/lib/table-backups/restore-points/policy-store';
 import type { Policy } from '@/lib/table-backups/restore-points/store';
@@ -25,6 +30,7 @@ import { rulesOf } from './rules';
 import { storeRules, storeUnlock } from './store-rules';
 import { removeWaivers, storeWaiver } from './store-waivers';
 import { heldBackups, weakerPolicy, weakerRules, weakerSchedule } from './weakening';
+import { savedRules } from './words';
 
 interface Inputs {
   'change-rules': SaveRulesInput;
@@ -51,9 +57,13 @@ export interface SettingChange {
   forbidden?: AppError | undefined;
   /** What the change replaces. A request is void once this differs. */
   current: unknown;
+  /** `current` with what the requests of earlier versions did not compare. */
+  exactly?: unknown;
   /** How it protects less. Empty if it needs no approval. */
   weakens: Text[];
-  /** The new values, for the approver. */
+  /** The whole setting, for the approver. Needed if it can weaken. */
+  shown?: { before: unknown; after: unknown };
+  /** The new values, as the API lists them. */
   values?: object;
   note?: string;
   apply(actor: Actor): Promise<unknown>;
@@ -92,6 +102,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
       role: 'administrator',
       current,
       weakens: [...weakerRules(current, rules, Date.now()), ...held],
+      shown: { before: savedRules(current), after: savedRules(rules) },
       apply: (actor) => storeRules(tx, clusterId, rules, actor),
     };
   },
@@ -105,6 +116,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
       role: 'administrator',
       current: null,
       weakens: input.reason ? [unlocked] : [],
+      shown: { before: { lockDirect: true }, after: { lockDirect: false } },
       note: input.reason ?? '',
       apply: (actor) => storeUnlock(tx, input, actor),
     };
@@ -117,6 +129,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
       role: 'administrator',
       current: fieldsOf(before),
       weakens: weakerPolicy(fieldsOf(before), input.policy),
+      shown: { before: await shownPolicy(tx, fieldsOf(before)), after: await shownPolicy(tx, input.policy) },
       values: input.policy,
       apply: (actor) => storePolicy(tx, { clusterId: input.clusterId, before }, input.policy, actor),
     };
@@ -133,6 +146,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
           zh: '该策略将不再执行备份，已有的恢复点会保留。',
         },
       ],
+      shown: { before: await shownPolicy(tx, fieldsOf(policy)), after: null },
       apply: (actor) => removePolicy(tx, policy, actor),
     };
   },
@@ -155,6 +169,8 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
       role: isGuarded ? 'administrator' : 'operator',
       forbidden: isGuarded ? forbidden : undefined,
       current: { pinned: pin.pinned, ...(isGuarded && { drops: pin.pinNote?.drops }) },
+      exactly: { pin },
+      shown: { before: { pinned: pin.pinned, reason: pinReason(pin) }, after: { pinned, reason } },
       weakens: pin.pinned && !pinned ? [joinTexts(pin.pinNote && pinReason(pin), exposed)] : [],
       apply: (actor) => storePin(tx, pointId, { pinned, reason: pinned ? reason : undefined }, actor),
     };
@@ -166,6 +182,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
       role: 'administrator',
       current,
       weakens: weakerSchedule(current, values),
+      shown: { before: await shownBackupSettings(tx, current), after: await shownBackupSettings(tx, values) },
       values,
       apply: (actor) => storeBackupSettings(tx, clusterId, values, actor),
     };
@@ -179,6 +196,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
       role: 'administrator',
       current: { version, isWaived },
       weakens: isWaived ? [] : [cannotTellSentence(check), waivableChecks[check].givesUp],
+      shown: { before: null, after: { check, version } },
       values: { version },
       apply: (actor) => storeWaiver(tx, key, actor),
     };

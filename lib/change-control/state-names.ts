@@ -13,3 +13,13 @@ export const stateNames: Record<RequestState, Text> = {
   missed: { en: 'missed', zh: '已错过' },
   blocked: { en: 'blocked', zh: '被阻止' },
 };
+
+/** Says of which moment a request's review is. */
+export const reviewWords = {
+  stored: {
+    en: 'This review shows the cluster as it was when the request was made.',
+    zh: '以下内容是提交申请时的集群状况。',
+  },
+  current: { en: 'This review shows the cluster as it is now.', zh: '以下内容是集群当前的状况。' },
+  changed: { en: 'Changed since the request was made', zh: '提交申请后发生的变化' },
+};

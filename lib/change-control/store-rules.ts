@@ -1,27 +1,16 @@
 import 'server-only';
-import type { Text } from '@/lib/core/text';
+import { differences } from '@/lib/core/differences';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 import { recordEvent } from './events';
 import type { ChangeRules, UnlockInput } from './policy-schema';
 import { rulesOf } from './rules';
-import type { StoredReview } from './schemas';
-import { overrideDetails, partiesOf } from './store';
-import { freezeLines } from './words';
+import { overrideDetails, partiesOf, reviewedOf } from './store';
+import { savedRules } from './words';
 
 // Writes that change control has already allowed. Users' changes come through `changeSetting`.
 
 const UNLOCK_MS = 3_600_000;
-
-const orNone = (list: Text[]) => (list.length > 0 ? list : { en: 'none', zh: '无' });
-
-const described = ({ approval, lockDirect, timeZone, windows, exceptions }: ChangeRules) => ({
-  approval,
-  lockDirect,
-  zone: timeZone,
-  windows: orNone(freezeLines(windows)),
-  exceptions: orNone(freezeLines(exceptions)),
-});
 
 /** Sends the runs that were scheduled without approval to the approvers. They keep their start time. */
 async function requestScheduled(tx: Tx, clusterId: string): Promise<void> {
@@ -32,7 +21,7 @@ async function requestScheduled(tx: Tx, clusterId: string): Promise<void> {
   for (const row of rows) {
     const { id, title, startAt, note } = row;
     const { requester, approver, override } = partiesOf(row);
-    if (approver || (row.reviewed as unknown as StoredReview).isRoutine) continue;
+    if (approver || reviewedOf(row).isRoutine) continue;
     await tx.changeRequest.update({ where: { id }, data: { state: 'pending' } });
     const details = { title, startAt, note, ...overrideDetails(override) };
     await recordEvent(tx, requester, { action: 'change.request', clusterId, requestId: id, details });
@@ -45,7 +34,7 @@ export async function storeRules(tx: Tx, clusterId: string, rules: ChangeRules, 
   // No second user agreed to an earlier unlock.
   const update = { rules, ...(startsApproval && { unlockedUntil: null }) };
   await tx.changePolicy.upsert({ where: { clusterId }, create: { clusterId, rules }, update });
-  const details = { ...described(rules), ...(before.saved && { before: described(before) }) };
+  const details = { changes: differences(savedRules(before), savedRules(rules)) };
   await recordEvent(tx, actor, { action: 'change.rules', clusterId, details });
   if (startsApproval) await requestScheduled(tx, clusterId);
 }

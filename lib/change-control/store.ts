@@ -1,18 +1,21 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { AppError } from '@/lib/core/errors';
+import type { RoleName } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
 import { type Actor, scheduleActor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import { seal, unseal } from '@/lib/platform/secrets/seal';
+import { type Kind, operations } from '@/lib/registry/kinds';
+import { roleFor } from '@/lib/runs/guards';
 import { MINUTE } from '@/lib/runs/steps';
 import { json } from '@/lib/runs/store';
 import { notOpen } from './errors';
 import { recordEvent } from './events';
 import { fingerprintOf } from './fingerprint';
 import { type ExaminedIntent, type Intent, storedReview } from './intent';
-import { identityOf } from './rights';
+import { expiryBefore, identityOf } from './rights';
 import type { RequestState, StoredReview } from './schemas';
 
 /** How long a request without a start time waits for approval. Covers a weekend. */
@@ -52,6 +55,12 @@ export function payloadOf({ id, payloadSealed }: ChangeRequest): Payload {
 export const partiesOf = (row: Pick<ChangeRequest, 'requester' | 'approver' | 'override'>) =>
   row as unknown as { requester: Actor; approver: Actor | null; override: Override | null };
 
+export const reviewedOf = ({ reviewed }: ChangeRequest): StoredReview => reviewed as unknown as StoredReview;
+
+/** Returns the role that both the requester and the approver of a run need. */
+export const roleToRun = (row: ChangeRequest): RoleName =>
+  reviewedOf(row).role ?? operations[row.operation as Kind]?.policy.role ?? 'operator';
+
 interface NewRequest extends Omit<Payload, 'fingerprint'> {
   subject: ExaminedIntent;
   needsApproval: boolean;
@@ -69,7 +78,7 @@ export function insertRequest(tx: Tx, request: NewRequest, actor: Actor): Promis
     clusterId: subject.clusterId,
     title: subject.plan.title,
     payload: { intent, fingerprint: fingerprintOf(subject) },
-    review: storedReview(intent, subject, estimateMs),
+    review: { ...storedReview(intent, subject, estimateMs), role: roleFor(subject.plan) },
   };
   return storeRequest(tx, stored, actor);
 }
@@ -97,6 +106,8 @@ export async function storeRequest(tx: Tx, request: StoredRequest, actor: Actor)
         zh: '请先撤回或驳回部分申请。',
       },
     });
+  const expiry = await expiryBefore(tx, actor, startAt);
+  if (expiry) throw expiry;
   const id = randomUUID();
   await tx.changeRequest.create({
     data: {
@@ -121,6 +132,7 @@ export async function storeRequest(tx: Tx, request: StoredRequest, actor: Actor)
     note,
     ...overrideDetails(override),
     impact: review.isSetting ? review.meaning : undefined,
+    changes: review.changes,
   };
   await recordEvent(tx, actor, { action, clusterId, requestId: id, details });
   return id;
@@ -128,7 +140,7 @@ export async function storeRequest(tx: Tx, request: StoredRequest, actor: Actor)
 
 type Ending =
   | { state: 'rejected' | 'withdrawn'; by: Actor; comment?: string }
-  | { state: 'expired' | 'void' | 'missed' | 'blocked'; error?: AppError };
+  | { state: 'expired' | 'void' | 'missed' | 'blocked'; error?: AppError; by?: Actor | undefined };
 
 /** Closes an open request without a run. Returns false if its state has changed since `row` was read. */
 export function closeRequest(row: ChangeRequest, ending: Ending, within?: Tx): Promise<boolean> {
@@ -138,7 +150,7 @@ export function closeRequest(row: ChangeRequest, ending: Ending, within?: Tx): P
     state,
     endedAt: new Date(),
     payloadSealed: null,
-    ...(by && { closedBy: by.userName }),
+    ...(by && !error && { closedBy: by.userName }),
     ...(comment && { comment }),
     ...(error && { error: json({ code: error.code, text: error.text, remedy: error.detail.remedy }) }),
   };
@@ -158,3 +170,7 @@ export function closeRequest(row: ChangeRequest, ending: Ending, within?: Tx): P
   };
   return within ? close(within) : db().$transaction(close);
 }
+
+/** Closes a request that cannot take effect. `by` is the user whose action showed that, if it was not the scheduler's. */
+export const failRequest = (row: ChangeRequest, error: AppError, by?: Actor): Promise<boolean> =>
+  closeRequest(row, { state: error.code === 'CHANGE-PLAN-CHANGED' ? 'void' : 'blocked', error, by });

@@ -85,10 +85,13 @@ test('approval goes off only after a second user agrees, and only then can the c
   expect(await approveRequest(which, otto)).toEqual({ state: 'applied', requestId: which.id });
   expect(await outcome(approveRequest(which, scene.olga))).toBe('CHANGE-NOT-OPEN');
   expect(await rulesOf(clusterId)).toMatchObject({ approval: false });
-  expect((await audit()).slice(-2)).toEqual(['otto change.approve ok', 'ada change.rules ok']);
+  expect((await audit()).slice(-3)).toEqual([
+    'otto change.approve ok',
+    'ada change.rules ok',
+    'olga change.approve refused',
+  ]);
   const messages = JSON.stringify(await db().announcement.findMany());
-  expect(messages).toContain('Second approval: no');
-  expect(messages).toContain('Freeze windows: none');
+  expect(messages).toContain('Second approval: yes → no');
   expect(await outcome(deleteCluster({ id: clusterId }, ada))).toBe('CLUSTER-CONFIRM');
 });
 

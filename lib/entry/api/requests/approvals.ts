@@ -2,33 +2,44 @@ import 'server-only';
 import { z } from 'zod';
 import { approveRequest, dryRunRequest, rejectRequest, withdrawRequest } from '@/lib/change-control/decide';
 import { getRequest, listRequests } from '@/lib/change-control/queries';
+import { reviewNow } from '@/lib/change-control/review-now';
 import { RequestState, RequestSummary, StartOptions } from '@/lib/change-control/schemas';
 import { wantedClusters } from '@/lib/core/access';
+import { hasRole } from '@/lib/core/roles';
 import { Paging, pageOf, textCursor, toPage } from '../paging';
 import { request } from '../request';
-import { DryRun } from '../routes/operations';
-import { FileDiff, Finding, named, PlanSummary, Stage, Started, Text } from '../schemas';
+import { FileDiff, Finding, named, PlanSummary, Problem, Stage, Started, Text } from '../schemas';
+import { DryRun } from './operation-schemas';
 
 const Summary = named('RequestSummary', RequestSummary.clone());
+
+const Review = z.object({
+  summary: PlanSummary.optional(),
+  findings: z.array(Finding),
+  stages: z.array(Stage),
+  diffs: z.array(FileDiff),
+  meaning: z.array(Text).optional().describe('What the change means, such as how it weakens a control.'),
+  parameters: z
+    .array(z.array(z.string()))
+    .describe('The input of the requested operation, as pairs of name and value.'),
+  changes: z
+    .array(z.object({ field: z.array(z.string()), before: z.unknown(), after: z.unknown() }))
+    .optional()
+    .describe('Every field that a setting’s request changes. `field` holds the keys that lead to it.'),
+});
 
 const Request = named(
   'Request',
   RequestSummary.extend({
-    review: z
+    review: Review.describe('The plan and check results that the requester saw when making the request.'),
+    now: z
       .object({
-        summary: PlanSummary.optional(),
-        findings: z.array(Finding),
-        stages: z.array(Stage),
-        diffs: z.array(FileDiff),
-        meaning: z
-          .array(Text)
-          .optional()
-          .describe('What the change means, such as how it weakens a control.'),
-        parameters: z
-          .array(z.array(z.string()))
-          .describe('The input of the requested operation, as pairs of name and value.'),
+        review: Review.optional().describe('Absent if Deck could not examine the request.'),
+        changed: z.array(Text).describe('What differs from the requester’s review.'),
+        obstacle: Problem.optional().describe('The error in which an approval would end.'),
       })
-      .describe('The plan and check results that the requester saw when making the request.'),
+      .optional()
+      .describe('The request, reviewed with the cluster as it is now. Only with `fresh`.'),
   }),
 );
 export type RequestView = z.infer<typeof Request>;
@@ -72,8 +83,18 @@ export const approvals = {
     description:
       'A request is open while it is `pending` or `scheduled`. Once it is `started`, use its `runId` to track the operation. A request that changes a setting becomes `applied` instead. In any other state, the requested operation will never run.',
     role: 'viewer',
+    input: z.object({
+      fresh: z
+        .enum(['true', 'false'])
+        .optional()
+        .describe('Also reviews a pending request again, which asks the hosts. It needs the operator role.'),
+    }),
     output: Request,
-    run: (input, { role }) => getRequest(refOf(input), role),
+    async run(input, actor) {
+      const found = await getRequest(refOf(input), actor.role);
+      const isFresh = input.fresh === 'true' && found.state === 'pending' && hasRole(actor.role, 'operator');
+      return { ...found, ...(isFresh && { now: await reviewNow(refOf(input), actor) }) };
+    },
   }),
   approveRequest: request({
     ...decide,

@@ -1,7 +1,10 @@
 import type { Started } from '@/lib/change-control/schemas';
+import { reviewWords } from '@/lib/change-control/state-names';
+import type { Difference } from '@/lib/core/differences';
 import { singleLine } from '@/lib/core/show';
-import type { Text } from '@/lib/core/text';
+import type { Locale, Text } from '@/lib/core/text';
 import type { RequestView } from '@/lib/entry/api/requests/approvals';
+import { auditPairs, labelled } from '@/lib/platform/audit/sentences';
 import { UsageError } from '../usage-error';
 import { askToContinue } from './ask';
 import { printSections } from './consent';
@@ -27,8 +30,17 @@ function overrideText({ overrideReason, overriddenBy, overrideUntil: until }: Re
   };
 }
 
+function changeText(change: Difference): Text {
+  const line = (locale: Locale): string =>
+    auditPairs({ action: 'change.request', details: { changes: [change] } }, locale)
+      .map((pair) => singleLine(labelled(pair, locale)))
+      .join();
+  return { en: line('en'), zh: line('zh') };
+}
+
 function printRequest(request: RequestView, context: Context): void {
-  const { title, requestedBy, note, startAt, review } = request;
+  const { title, requestedBy, note, startAt, now } = request;
+  const review = now?.review ?? request.review;
   const { out } = context;
   out.progress(`${out.t(title)} (${requestedBy})`);
   const start = startAt && { en: `Start time: ${startAt}`, zh: `开始时间：${startAt}` };
@@ -36,23 +48,30 @@ function printRequest(request: RequestView, context: Context): void {
   for (const line of [
     ...terms,
     ...(review.meaning ?? []),
-    ...review.parameters.map((pair) => pair.join(': ')),
+    ...(review.changes?.map(changeText) ?? review.parameters.map((pair) => pair.join(': '))),
+    review.stages.length + review.findings.length > 0 &&
+      (now?.review ? reviewWords.current : reviewWords.stored),
   ])
     if (line) out.progress(`  ${out.t(line)}`);
   for (const { key, lines } of review.diffs) out.progress(`${key}\n${diffText(lines)}`);
   const findings = review.findings.map((each) => ({ ...each, key: each.rule }));
   printSections({ summary: review.summary, findings }, printFindings, context);
+  if (now?.changed.length) out.progress(reviewWords.changed);
+  for (const line of now?.changed ?? []) out.progress(`  ${out.t(line)}`);
+  const problem = request.error ?? now?.obstacle;
+  if (problem) out.problem(problem);
 }
 
-/** Shows what the requester reviewed, and with --yes approves it. */
+/** Shows a request with the cluster as it is now, and with --yes approves it. */
 export const approve: ClientCommand = async (id, context) => {
   const { api, out, flags } = context;
   const path = await pathOf(id, context);
-  const request = await api.get<RequestView>(path);
+  const request = await api.get<RequestView>(`${path}?fresh=true`);
   printRequest(request, context);
   await askToContinue(context);
   if (!flags.yes && !flags.interactive) {
-    out.progress({ en: 'To approve, add: --yes', zh: '如需批准，请添加：--yes' });
+    if (request.state === 'pending' && !request.now?.obstacle)
+      out.progress({ en: 'To approve, add: --yes', zh: '如需批准，请添加：--yes' });
     return finish({ request, exitCode: EXIT.rejected }, context);
   }
   const started = await postStart<Started | { state: 'applied' }>(

@@ -1,8 +1,6 @@
 import type { RequestSummary } from '@/lib/change-control/schemas';
 import { stateNames } from '@/lib/change-control/state-names';
 import { actorName } from '@/lib/core/format/actor-name';
-import type { Text } from '@/lib/core/text';
-import type { AuditEntry } from '@/lib/entry/api/routes/audit';
 import type { ClientCommand } from '../context';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';
 
@@ -18,6 +16,7 @@ export const requests: ClientCommand = listCommand<RequestSummary>({
     [{ en: 'BY', zh: '申请人' }, ({ requestedBy }) => actorName(requestedBy)],
     [{ en: 'CHANGE', zh: '变更' }, ({ title }) => title],
   ],
+  remark: [{ en: 'REASON', zh: '原因' }, ({ error }) => error?.text],
   empty: {
     en: 'There are no requests. A change becomes one if it needs approval or is scheduled for later.',
     zh: '暂无申请。需要审批或定时执行的变更会显示在这里。',
@@ -26,24 +25,4 @@ export const requests: ClientCommand = listCommand<RequestSummary>({
     en: 'To review one: deck requests approve ID --cluster CLUSTER',
     zh: '预览申请：deck requests approve ID --cluster CLUSTER',
   },
-});
-
-const outcomes: Record<string, Text> = {
-  ok: { en: 'ok', zh: '成功' },
-  refused: { en: 'rejected', zh: '被拒绝' },
-  failed: { en: 'failed', zh: '失败' },
-  begun: { en: 'started', zh: '已开始' },
-};
-
-export const audit: ClientCommand = listCommand<AuditEntry>({
-  key: 'audit',
-  limit: 50,
-  read: ({ api, cluster, most }) => api.list('/audit', { clusterId: cluster?.id }, most),
-  columns: [
-    [{ en: 'TIME', zh: '时间' }, ({ at }) => timeOf(at)],
-    [{ en: 'USER', zh: '用户' }, ({ userName }) => actorName(userName)],
-    [{ en: 'RESULT', zh: '结果' }, ({ outcome }) => outcomes[outcome] ?? outcome],
-    [{ en: 'ACTION', zh: '操作' }, ({ summary }) => summary],
-  ],
-  empty: { en: 'There are no audit entries that this token can see.', zh: '没有该令牌可见的审计记录。' },
 });

@@ -13,7 +13,6 @@ import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';
-import { checkCompatibilityAction } from './actions';
 
 export const metadata: Metadata = { title: 'Compatibility · 兼容性' };
 
@@ -32,7 +31,6 @@ export default async function CompatibilityPage({ params }: ClusterPageProps) {
         hasReport={Boolean(report ?? queries)}
         warnings={oldVersionFindings(report?.nodes.map(({ version }) => version) ?? [])}
         mayCheck={hasRole(user.role, 'operator')}
-        check={checkCompatibilityAction}
         verdict={report && featureVerdict(report)}
       >
         {report ? <FeatureTable report={report} t={t} /> : null}
