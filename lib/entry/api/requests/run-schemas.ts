@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { checkNames } from '@/lib/core/cannot-tell';
 import { runStatuses } from '@/lib/runs/view';
-import { Dropped } from '../routes/time-partitions';
 import { named, Problem, Text, Time } from '../schemas';
+import { Dropped } from './time-partitions';
 
 const Step = z.object({
   key: z.string(),

@@ -1,1 +1,0 @@
-export { DryRun, Review, reviewBody } from '../requests/operation-schemas';
