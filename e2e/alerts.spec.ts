@@ -61,7 +61,8 @@ async function dataNode(): Promise<{ address: string; alias: string; pid: number
 
 /** Starts a node as DolphinDB's console does, bypassing Deck. */
 async function startThroughLeader(page: Page, clusterId: string, alias: string): Promise<void> {
-  const { leader } = await (await page.request.get(`/api/clusters/${clusterId}/status`)).json();
+  const status = await (await page.request.get(`/api/getStatus?clusterId=${clusterId}`)).json();
+  const leader = status.nodes.find((node: { alias: string }) => node.alias === status.leader);
   await once(`${leader.host}:${leader.port}`, 'startDataNode', [alias]);
 }
 
@@ -83,7 +84,7 @@ async function stopNode(page: Page, clusterId: string, alias: string): Promise<v
 }
 
 async function healthOf(page: Page, clusterId: string, alias: string): Promise<string | undefined> {
-  const status = await (await page.request.get(`/api/clusters/${clusterId}/status`)).json();
+  const status = await (await page.request.get(`/api/getStatus?clusterId=${clusterId}`)).json();
   return status.nodes.find((node: { alias: string }) => node.alias === alias)?.health;
 }
 

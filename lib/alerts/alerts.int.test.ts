@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
+import { openAlerts } from '@/lib/testing/alerts/open-alerts';
 import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
 import { newCluster } from '@/lib/testing/runs/database';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
@@ -11,7 +12,7 @@ import { testChannel } from './channels/test-channel';
 import type { AlertEvent } from './checks/judge';
 import { deliverDue } from './delivery/deliver';
 import { acknowledgeAlert } from './incidents/acknowledge';
-import { incidentHistory, openAlerts } from './incidents/queries';
+import { incidentHistory } from './incidents/queries';
 import { storeEvents } from './incidents/store';
 
 const anna = { userId: undefined, userName: 'anna' };
@@ -228,6 +229,10 @@ describe('channels', () => {
     expect(sink.posted[0]).toMatchObject({ path: '/hook?key=very-secret-token' });
     expect(sink.posted[0]?.headers).toHaveProperty('x-deck-signature');
     await updateChannel(id, { ...rest, secret: '' } as ChannelInput, anna);
+    expect((await db().auditEntry.findFirstOrThrow({ orderBy: { id: 'desc' } })).details).toEqual({
+      changed: ['secret'],
+      changes: [{ field: ['signed'], before: true, after: false }],
+    });
     await testChannel(id, anna);
     expect(sink.posted[1]?.headers).not.toHaveProperty('x-deck-signature');
   });
@@ -250,11 +255,11 @@ describe('channels', () => {
 
 test('an open alert is acknowledged and audited only once, and a cleared alert cannot be acknowledged', async () => {
   await storeEvents(clusterId, [raise('d1')], at);
-  const [alert] = (await openAlerts()).alerts;
+  const [alert] = await openAlerts();
   const id = alert?.id ?? '';
   await acknowledgeAlert(id, anna);
   await acknowledgeAlert(id, { userName: 'otto' });
-  expect((await openAlerts()).alerts[0]).toMatchObject({ acknowledgedBy: 'anna' });
+  expect((await openAlerts())[0]).toMatchObject({ acknowledgedBy: 'anna' });
   expect(await db().auditEntry.count({ where: { action: 'alert.acknowledge', objectId: id } })).toBe(1);
   await storeEvents(clusterId, [clear('d1')], at);
   await expect(acknowledgeAlert(id, anna)).rejects.toMatchObject({ code: 'NOT-FOUND' });

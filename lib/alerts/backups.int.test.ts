@@ -5,11 +5,11 @@ import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { takeDueBackups } from '@/lib/table-backups/policies/metadata-backups';
 import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
+import { openAlerts } from '@/lib/testing/alerts/open-alerts';
 import { statusWith } from '@/lib/testing/alerts/scene';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { Evaluator } from './evaluator';
-import { openAlerts } from './incidents/queries';
 
 const anna = { userName: 'anna' };
 const hour = 3_600_000;
@@ -61,7 +61,7 @@ async function watch(): Promise<string[]> {
     now += 5000;
     await evaluator.evaluate(clusterId);
   }
-  return (await openAlerts()).alerts.map(({ rule, message }) => `${rule}: ${message.en}`);
+  return (await openAlerts()).map(({ rule, message }) => `${rule}: ${message.en}`);
 }
 const failed = 'backup-missing: The last scheduled backup failed. The host is silent.';
 

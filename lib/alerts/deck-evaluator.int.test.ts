@@ -4,12 +4,12 @@ import { closeAll } from '@/lib/core/async/shutdown';
 import { AppError } from '@/lib/core/errors';
 import { jobStates, startJob } from '@/lib/core/scheduler/scheduler';
 import { httpSink } from '@/lib/testing/alerts/http-sink';
+import { openAlerts } from '@/lib/testing/alerts/open-alerts';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { startAlerts } from './boot';
 import { createChannel } from './channels/channels';
 import { DeckEvaluator } from './deck-evaluator';
 import { deliverDue } from './delivery/deliver';
-import { openAlerts } from './incidents/queries';
 
 const broken = new AppError('TEST-BROKEN', { en: 'Broken.', zh: '故障。', seen: 'cn=bind,dc=bank' });
 const stateOf = (job: string) => jobStates().find(({ name }) => name === job);
@@ -43,14 +43,14 @@ test('a job that keeps failing raises an alert without any cluster, which only i
     now += 60_000;
     await evaluator.evaluate(now);
     await deliverDue(new Date(now + 5000));
-    return (await openAlerts()).alerts;
+    return await openAlerts();
   };
   start(() => Promise.reject(broken));
   await becomes('sample', 'failing');
   expect(await openAfterAMinute()).toMatchObject([
     { rule: 'deck-job-failing', cluster: null, subject: 'sample' },
   ]);
-  expect((await openAlerts({ in: [] })).alerts).toEqual([]);
+  expect(await openAlerts({ in: [] })).toEqual([]);
 
   // As after a restart, the job has not run yet.
   start(async () => {}, 3_600_000);

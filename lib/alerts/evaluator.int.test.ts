@@ -5,6 +5,7 @@ import type { NodeHealth } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';
 import { json } from '@/lib/runs/store';
+import { openAlerts } from '@/lib/testing/alerts/open-alerts';
 import { statusWith } from '@/lib/testing/alerts/scene';
 import { outcome } from '@/lib/testing/outcome';
 import { newCluster } from '@/lib/testing/runs/database';
@@ -13,7 +14,7 @@ import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { ledArgs } from '@/lib/testing/step-args';
 import { type AlertKind, alertKinds } from './checks/list';
 import { Evaluator } from './evaluator';
-import { incidentHistory, openAlertCounts, openAlerts } from './incidents/queries';
+import { incidentHistory, openAlertCounts } from './incidents/queries';
 import { currentRules, listRules, resetRule, saveRule } from './rules/rules';
 
 const anna = { userId: undefined, userName: 'anna' };
@@ -69,7 +70,7 @@ describe('evaluation', () => {
       await evaluated.evaluate(clusterId);
     }
   }
-  const open = async () => (await openAlerts()).alerts.map(({ rule, subject }) => `${rule} ${subject}`);
+  const open = async () => (await openAlerts()).map(({ rule, subject }) => `${rule} ${subject}`);
 
   test('an alert is stored once, survives a restart, is counted, and is cleared when the node is back', async () => {
     health = { d1: 'stopped', d2: 'running' };
@@ -168,7 +169,7 @@ describe('evaluation', () => {
     };
     await saveRule({ ...rule, enabled: true }, anna);
     await watch(evaluated, 3);
-    expect((await openAlerts()).alerts).toMatchObject([{ severity: 'warning' }]);
+    expect(await openAlerts()).toMatchObject([{ severity: 'warning' }]);
     await saveRule({ ...rule, enabled: false }, anna);
     await watch(evaluated, 1);
     expect(await open()).toEqual([]);

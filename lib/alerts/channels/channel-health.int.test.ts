@@ -5,12 +5,12 @@ import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { announce } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
+import { openAlerts } from '@/lib/testing/alerts/open-alerts';
 import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { startAlerts } from '../boot';
 import { DeckEvaluator } from '../deck-evaluator';
 import { deliverDue } from '../delivery/deliver';
-import { openAlerts } from '../incidents/queries';
 import { storeEvents } from '../incidents/store';
 import { channelMetricsText } from './channel-metrics';
 import { createChannel, listChannels, updateChannel } from './channels';
@@ -172,7 +172,7 @@ test('the other channels hear that a channel is failing, and that it works again
     }
   };
   await pass();
-  expect((await openAlerts()).alerts).toMatchObject([{ rule: 'channel-failing', subject: 'pager' }]);
+  expect(await openAlerts()).toMatchObject([{ rule: 'channel-failing', subject: 'pager' }]);
   respond(200);
   await deliverAfter(5 * MINUTE);
   await pass();

@@ -1,6 +1,6 @@
 import 'server-only';
 import { noteFault } from '@/lib/core/scheduler/faults';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { observedState } from '@/lib/monitoring/state/observed';
 import type { Answers, Effect } from '@/lib/state/answers';
 import type { NodeState } from '@/lib/state/types';
@@ -12,7 +12,9 @@ import type { AlertRow } from './view';
 type Open = Pick<AlertRow, 'rule' | 'subject' | 'severity' | 'seen' | 'cluster'> & {
   raisedAt: string | Date;
 };
-interface Explanation extends Pick<AlertRow, 'remedy'> {
+interface Explanation {
+  /** Replaces the rule's remedy. */
+  remedy?: Remedy | undefined;
   effect?: Effect | undefined;
   advice?: Text | undefined;
   /** The cluster's nodes that do not run. */

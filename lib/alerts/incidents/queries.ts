@@ -15,7 +15,7 @@ import { gravity } from './course';
 import { explainer } from './explain';
 import { courseOf, leadFirst, rankOf, severityOf } from './stored';
 import { timelineOf } from './timeline';
-import type { AlertRow, HistoryFilter, IncidentView, OpenAlerts, OpenIncidents } from './view';
+import type { AlertRow, HistoryFilter, IncidentView, OpenIncidents } from './view';
 
 /** Returns the numbers of open alerts and incidents, and the incidents' worst severities. */
 export const openAlertCounts = sharedValue('open-alert-counts', async (): Promise<AlertCounts> => {
@@ -69,31 +69,6 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
 }
 
 const maxOpen = 500;
-
-async function openRows(clusterId?: string | { in: string[] }): Promise<AlertRow[]> {
-  const found = await db().alert.findMany({
-    where: { clearedAt: null, ...(clusterId !== undefined && { clusterId }) },
-    include,
-    orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
-    take: maxOpen,
-  });
-  return rowsOf(found);
-}
-
-const allOpen = sharedValue('open-alerts', () => openRows());
-const openOf = sharedValue('cluster-open-alerts', (clusterId: string) => openRows(clusterId));
-
-/** Returns the open alerts of all clusters or of one, most severe first, then newest first. */
-export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
-  const rows = await (typeof clusterId === 'string'
-    ? openOf(clusterId)
-    : clusterId
-      ? openRows(clusterId)
-      : allOpen());
-  const explain = await explainer(rows);
-  const alerts = rows.map((row) => ({ ...row, remedy: explain(row).remedy }));
-  return { alerts: alerts.sort((a, b) => rankOf(a) - rankOf(b)), now: Date.now() };
-}
 
 /** Returns incidents, newest first. */
 export async function findIncidents(

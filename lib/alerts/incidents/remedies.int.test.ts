@@ -13,7 +13,7 @@ import { createChannel } from '../channels/channels';
 import { checks } from '../checks/list';
 import { deliverDue } from '../delivery/deliver';
 import { endedRuns } from '../observe/ended-runs';
-import { openAlerts } from './queries';
+import { openIncidents } from './queries';
 import { storeEvents } from './store';
 
 vi.mock('@/lib/monitoring/state/observed', { spy: true });
@@ -50,8 +50,8 @@ async function remedyOf(kind): Promise<string> {
   await deliverDue(new Date(Date.now() + 60_000));
   const body = JSON.parse(sink.posted.at(-1).body);
   const [{ remedy }] = body.alerts;
-  const row = (await openAlerts(clusterId)).alerts.find(({ rule }) => rule === kind);
-  expect((row.remedy ?? checks[kind].remedy).en).toBe(remedy);
+  const { incidents } = await openIncidents(clusterId);
+  expect(incidents.find(({ alerts }) => alerts[0].rule === kind).remedy.en).toBe(remedy);
   expect(body.text).toContain(remedy);
   return remedy;
 }

@@ -16,8 +16,6 @@ export interface AlertRow extends Presented {
   /** The inventory host, if the subject is one. */
   hostId?: string;
   message: Text;
-  /** Replaces the rule's remedy. */
-  remedy?: Remedy | undefined;
   seen: string;
   raisedAt: string;
   clearedAt?: string;
@@ -27,12 +25,6 @@ export interface AlertRow extends Presented {
   withheld?: boolean;
   /** A silence covers it now. Only the open alerts of an incident say so. */
   silenced?: boolean;
-}
-
-export interface OpenAlerts {
-  alerts: AlertRow[];
-  /** The server's time in ms, from which ages are computed. */
-  now: number;
 }
 
 /** One cause with all of its alerts, as pages show it. */

@@ -1,5 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
+import { approveRequest } from '@/lib/change-control/decide';
 import { impactOf } from '@/lib/change-control/impact';
 import { examineIntent } from '@/lib/change-control/intent';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -140,6 +141,23 @@ test('a fetch needs approval, and rejects system directories and the directories
     '/etcetera/x',
   ])
     expect.soft(await findings(directory), directory).toEqual([]);
+});
+
+test('an approved change of a policy is audited with both values, and names its target', async () => {
+  const { id, input } = await addTarget(null);
+  const { clusterId, ada } = scene;
+  const policy = policyInput({ name: input.name, offsiteTargetId: id });
+  const policyId = await savePolicy({ clusterId }, policy, ada);
+  await setRules({ approval: true });
+  const { detail } = await savePolicy({ clusterId, policyId }, { ...policy, offsiteTargetId: '' }, ada).catch(
+    (error) => error,
+  );
+  await approveRequest({ clusterId, id: detail.requestId }, scene.otto);
+  const where = { action: 'backup-policy.update' };
+  expect(await db().auditEntry.findFirst({ where, orderBy: { id: 'desc' } })).toMatchObject({
+    userName: 'ada',
+    details: { changes: [{ field: ['offsiteTarget'], before: input.name, after: '' }] },
+  });
 });
 
 test('under approval, a target keeps its encryption key, and its host even if another has the same address', async () => {

@@ -7,7 +7,6 @@ import { pageUser } from '@/lib/identity/auth/session';
 import { clusterChoices } from '@/lib/identity/sign-in/queries';
 import { listHosts } from '@/lib/inventory/hosts/queries';
 import { listTargets } from '@/lib/table-backups/offsite-storage/targets';
-import { newHostActions } from '../../hosts/host-actions';
 
 export const metadata: Metadata = { title: 'Off-site targets · 异地存储目标' };
 
@@ -15,7 +14,7 @@ export default async function OffsiteTargetsPage() {
   const { access } = await pageUser('administrator');
   const [t, rows, hosts] = await Promise.all([getT(), listTargets(), listHosts(access)]);
   return (
-    <NewHostProvider actions={newHostActions}>
+    <NewHostProvider mayAdd>
       <PageHeader title={t({ en: 'Off-site targets', zh: '异地存储目标' })} />
       <TargetsPanel
         rows={rows}

@@ -1,7 +1,7 @@
 import { severityNames } from '@/lib/alerts/words';
 import type { Text } from '@/lib/core/text';
 import type { Alert } from '@/lib/entry/api/requests/alerts';
-import type { Cluster } from '@/lib/entry/api/routes/clusters';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { ClientCommand } from '../context';
 import { EXIT } from '../failure';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';

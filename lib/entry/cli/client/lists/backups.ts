@@ -1,7 +1,7 @@
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { RestorePoint } from '@/lib/entry/api/requests/table-backups';
-import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import type { ClientCommand } from '../context';
 import { readOpen } from '../still-open';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';
