@@ -11,7 +11,7 @@ import { Spinner } from '@/components/ui/spinner';
 import { Time } from '@/components/ui/time';
 import { grouped } from '@/lib/core/format/exact';
 import { useT } from '@/lib/core/i18n/client';
-import { problemKinds } from '@/lib/operations/replicas/health/types';
+import { problemKinds, type ReplicaView } from '@/lib/operations/replicas/health/types';
 import { BalancePanel } from './balance-panel';
 import { ProblemPanel } from './problem-panel';
 import type { RepairChoice } from './repair-dialog';

@@ -50,9 +50,10 @@ function LimitsForm(props: Props & { account: ClusterAccount }) {
   const { clusterId, name, account, data, mayChange, changed, onClose } = props;
   const t = useT();
   const toast = useToast();
-  // Only what the user has edited is sent, so that another administrator's change to the rest stands.
+  // Only what the user has edited is sent, so that even overwriting keeps another administrator's change to the rest.
   const [typed, setTyped] = useState<Partial<Record<LimitName, string>>>({});
-  const { run, busy, error } = useAction(useSave('setAccountLimits', savedLimits(account)), {
+  const save = useSave('setAccountLimits', savedLimits(account));
+  const { run, busy, error } = useAction(save, {
     failed: changed,
     done: async ({ verified }) => {
       const unreported = {

@@ -5,11 +5,6 @@ import { useRequest } from '@/components/form/requests';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 
-interface Entry {
-  path: string;
-  tables: string[];
-}
-
 /** Returns the databases and tables a node sees. Refetches when `again` changes. */
 export function useDatabases(clusterId: string, alias: string, again?: number) {
   const node = { clusterId, alias };
