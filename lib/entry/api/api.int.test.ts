@@ -175,7 +175,11 @@ test('an idempotency key starts one run across concurrent retries and a restart,
   });
   expect(await attempts(runId)).toBe(2);
   const { items } = await call(secret, `GET /audit?clusterId=${clusterId}&action=run.resume`);
-  expect(items).toMatchObject([{ userName: `${owner.userName} (API token ci)` }]);
+  const userName = `${owner.userName} (API token ci)`;
+  expect(items).toMatchObject([
+    { userName, outcome: 'refused', details: { code: 'IDEMPOTENCY-KEY-REUSED' } },
+    { userName, outcome: 'begun' },
+  ]);
 });
 
 test('freezes and approvals apply to tokens, and a rejected request does not consume the idempotency key', async () => {

@@ -8,7 +8,7 @@ import { AppError, isDatabaseCode } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import type { Page } from '@/lib/entry/api/paging';
-import type { Cluster } from '@/lib/entry/api/routes/clusters';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { Problem } from '@/lib/entry/api/schemas';
 import type { CommandScope } from '../advice/commands';
 import { expiryNote, tokenAdvice } from '../advice/token';

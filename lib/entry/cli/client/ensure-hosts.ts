@@ -1,6 +1,6 @@
 import { isSshFailure } from '@/lib/core/host-failures';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
-import type { Host } from '@/lib/entry/api/routes/hosts';
+import type { Host } from '@/lib/entry/api/requests/hosts';
 import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';

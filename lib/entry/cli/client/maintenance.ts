@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostOutcome } from '@/lib/change-control/host-maintenance';
-import type { HostReview } from '@/lib/entry/api/routes/host-maintenance';
+import type { HostReview } from '@/lib/entry/api/requests/host-maintenance';
 import type { Direction } from '@/lib/operations/maintenance/scope';
 import { UsageError } from '../usage-error';
 import { obtainConsent, refusal } from './ask';

@@ -2,7 +2,7 @@
 
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
-import type { Host } from '@/lib/entry/api/routes/hosts';
+import type { Host } from '@/lib/entry/api/requests/hosts';
 import { type Endpoint, locationOf } from '@/lib/inventory/hosts/address-range';
 import type { Context } from './context';
 import { EXIT, type Failure, failure } from './failure';

@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
-import type { Discovery } from '@/lib/entry/api/routes/take-over';
+import type { Discovery } from '@/lib/entry/api/requests/take-over';
 import { severityWords } from '../report';
 import type { Context } from './context';
 import { loginAdvice } from './ensure-hosts';

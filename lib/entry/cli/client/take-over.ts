@@ -2,7 +2,7 @@ import { ClusterName } from '@/lib/cluster/records/schemas';
 import { forbids } from '@/lib/core/finding';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Run } from '@/lib/entry/api/requests/run-schemas';
-import type { TakeOverReview } from '@/lib/entry/api/routes/take-over';
+import type { TakeOverReview } from '@/lib/entry/api/requests/take-over';
 import { operationCommand } from '../advice/commands';
 import { UsageError } from '../usage-error';
 import { obtainConsent } from './ask';

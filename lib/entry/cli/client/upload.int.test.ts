@@ -32,7 +32,7 @@ test('a package is sent once, and again only if Deck has lost its file', async (
   const id = await idOf(name, zip);
   expect(await idOf(name, zip, client({}, 'viewer'))).toBe(id);
   expect(
-    await api.upload(`/packages/upload?name=${name}`, {
+    await api.upload('/packages/upload', name, {
       path: join(dir, name),
       size: zip.length,
       onProgress() {},

@@ -1,7 +1,7 @@
 import type { RequestSummary } from '@/lib/change-control/schemas';
 import type { Page } from '@/lib/entry/api/paging';
+import type { Draft } from '@/lib/entry/api/requests/drafts';
 import type { Review } from '@/lib/entry/api/requests/operation-schemas';
-import type { Draft } from '@/lib/entry/api/routes/drafts';
 import type { Change, Changes } from '@/lib/operations/apply/schemas';
 import { wantedHosts } from '../../cluster-file/logins';
 import type { Context } from '../context';

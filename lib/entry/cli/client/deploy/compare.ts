@@ -2,7 +2,7 @@ import { NOT_IN_EFFECT } from '@/lib/cluster/revisions/compare';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
 import { type Remedy, targetsOf } from '@/lib/core/text';
-import type { Draft } from '@/lib/entry/api/routes/drafts';
+import type { Draft } from '@/lib/entry/api/requests/drafts';
 import type { Comparison } from '@/lib/operations/deploy/file/compare';
 import type { Difference } from '@/lib/operations/deploy/file/fields';
 import { operationCommand } from '../../advice/commands';
