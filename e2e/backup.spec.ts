@@ -166,7 +166,7 @@ test('an online backup is taken, drilled, flagged when damaged, deleted, resumed
   await expect(confirm).toBeDisabled();
   await acceptHazards(page);
   await expect(confirm).toHaveAccessibleDescription('Type market-data first.');
-  await page.getByRole('dialog').getByRole('textbox').fill('market-data');
+  await page.getByRole('dialog').getByLabel('Type “market-data” to confirm').fill('market-data');
   await confirm.click();
   await page.waitForURL('**/runs/*');
   await runEnds(page);

@@ -113,7 +113,7 @@ test('standalone servers beside a cluster are taken over, and each restarts alon
       const earlier = await processes();
       await select(page, links[at]?.split('/').at(-1) ?? '', [`local${server.port}`]);
       await page.getByRole('button', { name: 'Restart…', exact: true }).click();
-      await dialog(page).getByRole('textbox').fill(`server-${server.port}`);
+      await dialog(page).getByLabel(`Type “server-${server.port}” to confirm`).fill(`server-${server.port}`);
       for (const question of await dialog(page).getByRole('checkbox').all()) await question.check();
       await dialog(page).getByRole('button', { name: 'Restart', exact: true }).click();
       await page.waitForURL('**/runs/*');

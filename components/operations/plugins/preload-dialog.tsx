@@ -1,6 +1,7 @@
 'use client';
 
-import { shownError, useRead, useRequest } from '@/components/form/requests';
+import { useRead } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { DiffView } from '@/components/ui/diff-view';
 import { ErrorNotice } from '@/components/ui/error-notice';
