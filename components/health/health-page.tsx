@@ -1,8 +1,8 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { shownError } from '@/components/form/requests';
 import { send } from '@/components/form/use-action';
+import { shownError } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
 import { Panel } from '@/components/ui/panel';

@@ -1,6 +1,6 @@
 'use client';
 
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { BundleContents } from './bundle-contents';
 import { BundleForm } from './bundle-form';

@@ -1,7 +1,7 @@
 'use client';
 
 import type { UseQueryOptions, UseQueryResult } from '@tanstack/react-query';
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import type { HealthView } from '@/lib/health/types';
 
 /** A cluster's health, shared by all readers on a page. None is kept for the next page, where it would be old. */

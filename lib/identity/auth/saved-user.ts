@@ -1,8 +1,7 @@
-import { NO_ROLE } from '@/lib/core/access';
 import { type RoleName, roleNames } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
 
-export const deckRoles = { ...roleNames, [NO_ROLE]: { en: 'Selected clusters only', zh: '仅限指定集群' } };
+export const deckRoles = { ...roleNames, none: { en: 'Selected clusters only', zh: '仅限指定集群' } };
 
 /** What an administrator sets for a user, as a conflict and the audit log show it. */
 export interface SavedUser {
