@@ -4,6 +4,7 @@ import { finding } from '@/lib/core/make-finding';
 import { operations } from '@/lib/registry/kinds';
 import { withStubbedRestart } from '@/lib/testing/change-control';
 import { reviewNow } from './review-now';
+import type { RequestRef } from './schemas';
 
 const { scene, request, setRules, stateOf } = withStubbedRestart();
 
@@ -17,7 +18,7 @@ function showNode(before) {
 const { summary } = operations.restart;
 afterEach(() => Object.assign(operations.restart, { summary }));
 
-let which;
+let which: RequestRef;
 const now = () => reviewNow(which, scene.otto);
 
 beforeEach(async () => {
