@@ -1,6 +1,5 @@
 'use client';
 
-import { useRead } from '@/components/form/requests';
 import { shownError, useRequest } from '@/components/form/use-request';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { DiffView } from '@/components/ui/diff-view';
@@ -9,7 +8,6 @@ import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import { preloadChange } from '@/lib/cluster/plugins/preload';
 import { aliasesOf } from '@/lib/cluster/plugins/states';
-import type { ClusterPlugins } from '@/lib/cluster/plugins/view';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 
@@ -26,10 +24,10 @@ interface Props {
 export function PreloadDialog({ clusterId, name, onClose }: Props) {
   const t = useT();
   const config = useRequest('getConfig', { clusterId }, once);
-  const plugins = useRead<ClusterPlugins>(
-    ['preload-plugins', clusterId],
-    `/api/clusters/${clusterId}/plugins`,
-    once,
+  const plugins = useRequest(
+    'getPlugins',
+    { clusterId },
+    { ...once, queryKey: ['preload-plugins', clusterId] },
   );
   const error = config.error ?? plugins.error;
   const change = config.data && plugins.data && preloadChange(name, plugins.data.nodes, config.data);

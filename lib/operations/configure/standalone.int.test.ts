@@ -57,18 +57,6 @@ async function marked(): Promise<string[]> {
   return (await restartMarks(clusterId)).map(({ alias }) => alias);
 }
 
-test('the audit log has the note and the values of a change', async () => {
-  const change = await edit('maxConnections', '77', { note: '' });
-  await succeeds(beginAccepting(configure, change, { ...anna, note: 'CHG-1' }));
-  const where = { objectId: clusterId, action: { in: ['run.create', 'config.apply'] } };
-  const details = { note: 'CHG-1', changes: [{ field: ['configuration', 'maxConnections'], after: '77' }] };
-  expect(await db().auditEntry.findMany({ where, orderBy: { id: 'desc' }, take: 2 })).toMatchObject([
-    { action: 'config.apply', details },
-    { action: 'run.create', details },
-  ]);
-  expect((await listRevisions(clusterId))[0]?.note).toBe('CHG-1');
-});
-
 test('drift is adopted or restored, and no change separates the server from its data', async () => {
   await onHost(0, `sed -i 's/^localSite=[^:]*/localSite=localhost/' ${FILE}`);
   await adoptDrift({ clusterId, note: '' }, anna);
@@ -207,4 +195,16 @@ test('a file above the limit is refused before it is written, and one that has g
   await onHost(0, `yes '${comment}' | head -n 1200 >> ${FILE}`);
   await apply(await changeTo((now) => now.replaceAll(`${comment}\n`, '')));
   expect(await onHost(0, `cat ${FILE}`)).toBe(before);
+});
+
+test('the audit log has the note and the values of a change', async () => {
+  const change = await edit('maxConnections', '77', { note: '' });
+  await succeeds(beginAccepting(configure, change, { ...anna, note: 'CHG-1' }));
+  const where = { objectId: clusterId, action: { in: ['run.create', 'config.apply'] } };
+  const details = { note: 'CHG-1', changes: [{ field: ['configuration', 'maxConnections'], after: '77' }] };
+  expect(await db().auditEntry.findMany({ where, orderBy: { id: 'desc' }, take: 2 })).toMatchObject([
+    { action: 'config.apply', details },
+    { action: 'run.create', details },
+  ]);
+  expect((await listRevisions(clusterId))[0]?.note).toBe('CHG-1');
 });
