@@ -60,7 +60,7 @@ const AUDIT_DETAILS = `CASE WHEN n % 10 = 0 THEN '{"credential":"default"}'
   WHEN n % 9 = 0 THEN '{"node":"datanode' || (n % 19) || '","script":"select count(*) from trades where id > ' || (n % 99991) || '"}'
   ELSE '{"runId":"r' || n || '","title":{"en":"Restart datanode' || (n % 19) || '","zh":"重启 datanode' || (n % 19) || '"}}' END`;
 
-/** Stores and indexes a million audit entries. The clusters take turns. */
+/** Stores a million audit entries. The clusters take turns. */
 export async function seedAudit(): Promise<void> {
   const clusters = await db().cluster.count();
   const batch = Math.min(AUDIT_ROWS, 50_000);
@@ -75,5 +75,8 @@ export async function seedAudit(): Promise<void> {
         CASE n % 10 WHEN 0 THEN 'host' ELSE 'cluster' END, "id",
         CASE n % 10 WHEN 0 THEN 'host-' || n || '.example' ELSE "name" END, 'ok', ${details}
       FROM numbered WHERE n > ${done} AND n <= ${done + batch} ORDER BY n`);
+}
+
+export async function indexAudit(): Promise<void> {
   while (await indexNextRange());
 }

@@ -11,7 +11,7 @@ import { sealStored } from '@/lib/platform/db/seal-stored';
 import { storeCluster } from '@/lib/testing/rows';
 import { databaseEnv } from '@/lib/testing/test-database';
 import { counterEnv } from './counter/log';
-import { seedAudit, seedMetrics } from './fleet-history';
+import { indexAudit, seedAudit, seedMetrics } from './fleet-history';
 import { DETAIL_LINES } from './measure';
 import { simulatedSpec } from './status-simulation';
 
@@ -39,6 +39,7 @@ async function seed(first: number, count: number): Promise<string[]> {
     ids.push(clusterId);
   }
   await seedAudit();
+  await indexAudit();
   return ids;
 }
 

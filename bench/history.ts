@@ -1,11 +1,11 @@
-import { deepStrictEqual } from 'node:assert';
+import { strictEqual } from 'node:assert';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { auditPage } from '@/lib/entry/audit/entries';
 import { history } from '@/lib/monitoring/status/history';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';
 import { databaseProvider, db } from '@/lib/platform/db/client';
 import { freshDatabase, newCluster } from '@/lib/testing/runs/database';
-import { seedAudit, seedMetrics, seedRows } from './fleet-history';
+import { indexAudit, seedAudit, seedMetrics, seedRows } from './fleet-history';
 import { median, seconds, verdict } from './measure';
 
 const NODES = 16;
@@ -88,23 +88,24 @@ async function compare(
 async function measureAudit(): Promise<void> {
   for (let count = await db().cluster.count(); count < 100; count++) await newCluster();
   await seedAudit();
-  const searches = {
-    'no hit': 'nobody',
-    'one hit': 'host-500010.',
-    'ten scattered hits': '12340.',
-    'many hits': 'user7',
-  };
-  for (const [name, text] of Object.entries(searches)) {
-    const has = { contains: text };
-    const where = { OR: [{ userName: has }, { objectName: has }, { action: has }] };
-    const scan = () => db().auditEntry.findMany({ where, orderBy: { id: 'desc' }, take: 101 });
-    const ids = (rows: { id: number }[]) => rows.slice(0, 100).map(({ id }) => id);
-    deepStrictEqual(ids((await auditPage({ text })).rows), ids(await scan()));
-    await compare(`audit search, ${name}`, scan, () => auditPage({ text }));
+  print('audit index', await seconds(indexAudit), 's');
+  const searches: [name: string, text: string, hits: number][] = [
+    ['no hit', 'nobody', 0],
+    ['one hit', 'host-500010.', 1],
+    ['ten scattered hits', '12340.', 10],
+    ['a frequent word', 'user7', 100],
+    ['a phrase', 'Restart datanode7', 100],
+    ['common words without a hit', 'Restart trades', 0],
+  ];
+  for (const [name, text, hits] of searches) {
+    const times: number[] = [];
+    for (let round = 0; round < ROUNDS; round++)
+      times.push(await seconds(async () => strictEqual((await auditPage({ text })).rows.length, hits)));
+    print(`search, ${name}`, 1000 * median(times), 'ms');
   }
 }
 
-/** Compares blocks of metrics with one JSON row per sample, and the audit search with a scan of all entries. */
+/** Compares blocks of metrics with one JSON row per sample, and times the audit search. */
 export async function benchHistory(): Promise<void> {
   const remove = await freshDatabase();
   try {

@@ -24,17 +24,10 @@ test.afterEach(() =>
 
 /** Requests everything that a cluster's tabs poll, all at once. */
 async function readEverything(page: Page, clusterId: string): Promise<void> {
-  const reads = [
-    'work',
-    'data',
-    'config',
-    'licence',
-    'services',
-    'problems',
-    'logs?nodes=controller1,agent2,datanode3',
-  ];
+  const reads = ['getWork', 'listTables', 'getConfig', 'getLicenceFiles', 'getServices', 'listOutages'];
   const urls = [
-    ...reads.map((path) => `/api/clusters/${clusterId}/${path}`),
+    ...reads.map((name) => `/api/${name}?clusterId=${clusterId}`),
+    `/api/readLogs?clusterId=${clusterId}&nodes=controller1,agent2,datanode3`,
     `/clusters/${clusterId}/accounts`,
   ];
   await Promise.all(urls.map((url) => page.request.get(url)));
@@ -101,7 +94,7 @@ test('a password changed outside Deck causes only one failed login, even across 
   await expect(notices).toHaveCount(hosts.length);
   expect(await findings(page)).toEqual([]);
   await enterPassword();
-  const work = await page.request.get(`/api/clusters/${clusterId}/work`);
+  const work = await page.request.get(`/api/getWork?clusterId=${clusterId}`);
   expect(await work.json()).toMatchObject({ missed: [] });
   await page
     .getByRole('navigation', { name: 'Main' })

@@ -2,7 +2,8 @@
 
 import { useParams } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { read, shownError } from '@/components/form/requests';
+import { read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import type { ShownError } from '@/components/ui/error-notice';
 import type { SearchResult } from '@/lib/entry/search/types';
 

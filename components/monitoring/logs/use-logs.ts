@@ -1,7 +1,8 @@
 'use client';
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { read, shownError } from '@/components/form/requests';
+import { read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import type { ShownError } from '@/components/ui/error-notice';
 import { mergeLoaded } from '@/lib/monitoring/logs/merge';
 import type { LogCursor, LogPage, LogPart } from '@/lib/monitoring/logs/types';

@@ -3,7 +3,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { read, shownError } from '@/components/form/requests';
+import { read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { byteRate, bytes, type Shown } from '@/lib/core/format/figures';

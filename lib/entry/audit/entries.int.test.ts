@@ -4,7 +4,7 @@ import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { auditPage } from './entries';
 import { auditCsv } from './export';
-import { indexNextRange } from './search-index';
+import { shownEntry } from './shown-entry';
 
 const routine = { userName: 'schedule', action: 'cluster.update-boot-list', outcome: 'ok' };
 const notable = [
@@ -37,8 +37,12 @@ test('the default result and the export include housekeeping', async () => {
   expect(text.match(/cluster\.update-boot-list/g)).toHaveLength(1201);
 });
 
-test('a search finds the words that the page shows, in both languages', async () => {
-  await indexNextRange();
-  for (const text of ['Delete restore point', '删除恢复点'])
-    expect((await auditPage({ text })).rows).toMatchObject([{ action: 'restore-point.delete' }]);
+test('a run that has only started is no success, whichever release stored it', async () => {
+  const started = { ...routine, action: 'run.create', objectName: 'started-by-schedule' };
+  await db().auditEntry.createMany({ data: [started, { ...started, outcome: 'begun' }] });
+  const text = started.objectName;
+  const { rows } = await auditPage({ text, outcome: 'begun' });
+  expect(rows.map((row) => shownEntry(row, 'en').outcomeWord)).toEqual(['started', 'started']);
+  expect((await auditPage({ text, outcome: 'ok' })).rows).toEqual([]);
+  expect((await auditPage({ text }, undefined, { hidesHousekeeping: true })).rows).toEqual([]);
 });

@@ -6,10 +6,10 @@ import { type AuditFilter, visibleEntries, visiblePart, whereOf } from '@/lib/pl
 import { db } from '@/lib/platform/db/client';
 import type { AuditEntry, Prisma } from '@/lib/platform/db/generated/client';
 import { BATCH, candidates, lastIndexed } from './search-index';
-import { folded, textsOf } from './shown-entry';
+import { folded, shows } from './shown-entry';
 
 /** One query covers at most this many ids, because SQLite blocks the event loop while it reads. */
-const WINDOW = 100_000;
+const WINDOW = 250_000;
 
 type Where = Prisma.AuditEntryWhereInput;
 
@@ -23,11 +23,6 @@ interface View {
   signal?: AbortSignal;
 }
 
-/** Splits the ids above `gt` and up to `lte` into windows, newest first. */
-function* windows(gt: number, lte: number): Generator<{ gt: number; lte: number }> {
-  for (let top = lte; top > gt; top -= WINDOW) yield { gt: Math.max(gt, top - WINDOW), lte: top };
-}
-
 /** Yields the entries that pass `where` and may show the text, newest first, in short batches. */
 async function* batches(
   where: Where,
@@ -38,19 +33,23 @@ async function* batches(
   const read = (id: Prisma.IntFilter): Promise<AuditEntry[]> =>
     db().auditEntry.findMany({ where: { ...where, id }, orderBy: { id: 'desc' }, take });
   const newest = await db().auditEntry.findFirst({ orderBy: { id: 'desc' }, select: { id: true } });
-  const top = Math.min(before - 1, newest?.id ?? 0);
-  const indexed = text ? Math.min(await lastIndexed(), top) : 0;
-  for (const window of windows(indexed, top))
-    for (let { lte } = window; lte > window.gt; ) {
-      const entries = await read({ ...window, lte });
+  const indexed = text ? await lastIndexed() : 0;
+  let isIndexBetter = true;
+  for (let lte = Math.min(before - 1, newest?.id ?? 0); lte > 0; ) {
+    const gt = Math.max(lte - WINDOW, lte > indexed ? indexed : 0);
+    if (lte <= indexed && isIndexBetter) {
+      const { ids, rest } = await candidates(text, { gt, lte });
+      const entries = ids.length > 0 ? await read({ in: ids }) : [];
       yield entries;
-      lte = (entries[take - 1]?.id ?? 0) - 1;
+      lte = rest;
+      // If `where` excludes almost all candidates, it may skip more entries than the index does.
+      isIndexBetter = entries.length >= Math.floor(ids.length / 10);
+    } else {
+      const entries = await read({ gt, lte });
+      yield entries;
+      lte = (entries[take - 1]?.id ?? gt + 1) - 1;
+      isIndexBetter = true;
     }
-  for (const window of windows(0, indexed)) {
-    for await (const ids of candidates(text, window))
-      for (let at = 0; at < ids.length; at += take) yield await read({ in: ids.slice(at, at + take) });
-    // The caller pauses after each batch.
-    yield [];
   }
 }
 
@@ -72,7 +71,7 @@ export async function auditPage(
   for await (const batch of batches({ AND }, text, filter.before || Infinity, text ? BATCH : size + 1)) {
     for (const stored of batch) {
       const entry = visiblePart(stored, access, userId);
-      if (text && ![...textsOf(entry)].some((each) => folded(each).includes(wanted))) continue;
+      if (text && !shows(entry, wanted)) continue;
       if (rows.length === size) return { rows, next: rows.at(-1)?.id };
       rows.push(entry);
     }

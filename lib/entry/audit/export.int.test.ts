@@ -24,7 +24,7 @@ test('an export contains exactly the filtered rows from all pages, and is itself
   for await (const part of await auditCsv(filter, 'en', { userName: 'anna' })) text += part;
   const lines = text.trimEnd().split('\r\n');
   expect(lines).toHaveLength(1 + 110);
-  expect(lines[1]).toMatch(/ \+08:00,anna,,,Add host =h229,done,Credential: =x,host\.create$/);
+  expect(lines[1]).toMatch(/ \+08:00,anna,,,Add host =h229,done,Credential: =x,host\.create,$/);
   expect((await auditPage({ action: 'audit.export' })).rows).toMatchObject([{ details: { range: 'week' } }]);
 });
 
@@ -35,4 +35,19 @@ test('an export shows control characters as text', async () => {
   for await (const part of await auditCsv({ text: 'eve' }, 'en', { userName: 'anna' })) text += part;
   expect(text).toContain('eve\\u{9b}');
   expect(text).toContain('Reason: a\\u{1b}[2J\\u{d}b');
+});
+
+test('an export has the values before and after, and the note in its last column', async () => {
+  const change = { before: { role: 'viewer' }, after: { role: 'operator' } };
+  await writeAudit(
+    db(),
+    { userName: 'ida', note: 'CHG-7' },
+    { action: 'user.update', objectName: 'olga', change },
+  );
+  let text = '';
+  for await (const part of await auditCsv({ text: 'chg-7' }, 'en', { userName: 'anna' })) text += part;
+  expect(text.trimEnd().split('\r\n')).toEqual([
+    expect.stringMatching(/,Code,Note$/),
+    expect.stringMatching(/,Change user olga,done,Role: viewer → operator,user\.update,CHG-7$/),
+  ]);
 });

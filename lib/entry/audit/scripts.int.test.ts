@@ -5,6 +5,7 @@ import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { auditPage } from './entries';
 import { auditCsv } from './export';
+import { indexNextRange } from './search-index';
 
 const entry = { objectType: 'cluster', objectId: 'c1', outcome: 'ok', userName: 'anna' };
 const script = { ...entry, action: 'cluster.script' };
@@ -23,6 +24,7 @@ beforeAll(async () => {
       },
     ],
   });
+  await indexNextRange();
 });
 
 const ALL = ['text-stopped', 'text-anonymous', 'text-own'];
@@ -43,5 +45,27 @@ test.each<[string, string | undefined, Access, string[]]>([
     expect(shown.match(/text-\w+/g) ?? []).toEqual(texts);
     expect(shown).toContain('dn1');
   }
-  expect((await auditPage({ text: 'text-own' }, access, { userId })).rows).toEqual([]);
+  for (const text of ALL)
+    expect((await auditPage({ text }, access, { userId })).rows).toHaveLength(texts.includes(text) ? 1 : 0);
+});
+
+test('a user of one cluster finds neither the names of channels nor other clusters', async () => {
+  const changes = [
+    { field: ['channels'], before: ['old-desk'], after: ['new-desk'] },
+    { field: ['cron'], before: 'daily', after: 'weekly' },
+  ];
+  const schedule = {
+    ...entry,
+    action: 'health-report.schedule',
+    details: { channels: ['new-desk'], changes },
+  };
+  await db().auditEntry.createMany({ data: [schedule, { ...schedule, objectId: 'c2' }] });
+  const limited: Access = { clusters: { c1: 'administrator' } };
+  const count = async (text: string, access?: Access): Promise<number> =>
+    (await auditPage({ text }, access)).rows.length;
+  do {
+    expect([await count('-desk'), await count('-desk', limited)]).toEqual([2, 0]);
+    expect([await count('weekly'), await count('weekly', limited)]).toEqual([2, 1]);
+  } while (await indexNextRange());
+  expect(JSON.stringify(await auditPage({}, limited))).not.toContain('-desk');
 });

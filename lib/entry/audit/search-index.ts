@@ -13,6 +13,7 @@ import { folded, textsOf } from './shown-entry';
 
 /** The number of ids in a range. */
 const RANGE_SIZE = 1000;
+const RANGES_AT_ONCE = 8;
 /** Reading and rendering this many entries holds the event loop for a few milliseconds. */
 export const BATCH = 125;
 /** A range stores an entry as one character, whose code is this plus the entry's place in the range. */
@@ -55,7 +56,8 @@ async function rangeFrom(firstId: number): Promise<AuditRange> {
     const open = entries.findIndex(mayChange);
     for (const entry of open < 0 ? entries : entries.slice(0, open)) {
       const code = String.fromCharCode(FIRST_CODE + entry.id - firstId);
-      for (const text of textsOf(entry)) showing.set(text, (showing.get(text) ?? '') + code);
+      for (const text of new Set(textsOf(entry)))
+        if (text) showing.set(text, (showing.get(text) ?? '') + code);
       lastId = entry.id;
     }
     isWhole = open < 0 && entries.length === BATCH;
@@ -100,31 +102,31 @@ function idsIn(
     .sort((a, b) => b - a);
 }
 
-/** Yields the ids of the indexed entries that may show the text, newest first and one range at a time. */
-export async function* candidates(
+/** Returns a batch of the newest indexed entries that may show the text, and the id with which to continue. */
+export async function candidates(
   text: string,
   { gt, lte }: { gt: number; lte: number },
-): AsyncGenerator<number[]> {
+): Promise<{ ids: number[]; rest: number }> {
   const wanted = plain(text);
   // The words are much shorter than the lines, which the database then need not read.
   const AND = [
     ...wordsOf(wanted).map((contains) => ({ words: { contains } })),
     { lines: { contains: wanted } },
   ];
-  // More ranges at a time, once a page has needed more than the first.
-  for (let upTo = lte, take = 1; ; take = Math.min(take * 2, 8)) {
-    const ranges = await db().auditRange.findMany({
-      where: { firstId: { gt: gt + 1 - RANGE_SIZE, lte: upTo }, AND },
-      orderBy: { firstId: 'desc' },
-      select: { firstId: true, lines: true, entries: true },
-      take,
-    });
-    for (const range of ranges) {
-      yield idsIn(range, wanted).filter((id) => id > gt && id <= lte);
-      upTo = range.firstId - 1;
+  const ranges = await db().auditRange.findMany({
+    where: { firstId: { gt: gt + 1 - RANGE_SIZE, lte }, AND },
+    orderBy: { firstId: 'desc' },
+    select: { firstId: true, lines: true, entries: true },
+    take: RANGES_AT_ONCE,
+  });
+  const ids: number[] = [];
+  for (const range of ranges)
+    for (const id of idsIn(range, wanted)) {
+      if (ids.length === BATCH) return { ids, rest: id };
+      if (id <= lte) ids.push(id);
     }
-    if (ranges.length < take) return;
-  }
+  const last = ranges.at(-1)?.firstId ?? Infinity;
+  return { ids, rest: Math.min(last - 1, ranges.length < RANGES_AT_ONCE ? gt : lte) };
 }
 
 export function startAuditIndex(): void {

@@ -72,14 +72,17 @@ export function shownEntry(entry: AuditEntry, locale: Locale): ShownEntry {
 export const folded = (text: string): string =>
   text.toUpperCase().replace(/\s+/g, ' ').replace(/[“”]/g, '"').replace(/[‘’]/g, "'");
 
-/** Returns the texts that an entry shows in either language. A search matches if one of them contains its text. */
-export function textsOf(entry: AuditEntry): Set<string> {
-  const texts = new Set([entry.action, entry.objectName ?? '']);
+/** Yields the texts that an entry shows in either language. A search matches if one of them contains its text. */
+export function* textsOf(entry: AuditEntry): Generator<string> {
+  yield* [entry.userName, entry.objectName ?? '', entry.action];
   for (const locale of ['en', 'zh'] as const) {
     const { user, address, sentence, outcomeWord, note, pairs } = shownEntry(entry, locale);
-    const details = pairs.map((pair) => labelled(pair, locale));
-    for (const text of [user, address, sentence, outcomeWord, note, ...details]) texts.add(text);
+    yield* [user, address, sentence, outcomeWord, note, ...pairs.map((pair) => labelled(pair, locale))];
   }
-  texts.delete('');
-  return texts;
+}
+
+/** Returns whether an entry shows a text, which must be folded. */
+export function shows(entry: AuditEntry, wanted: string): boolean {
+  for (const text of textsOf(entry)) if (folded(text).includes(wanted)) return true;
+  return false;
 }

@@ -30,10 +30,6 @@ export const readerOf = (ownerId: string, tokenId: string): Reader => ({
   sessionId: `token ${tokenId}`,
 });
 
-/** Returns a signal that aborts when an API token is revoked, or when its owner's access changes. */
-export const whileTokenUnchanged = (ownerId: string, tokenId: string): AbortSignal =>
-  whileSignedIn(readerOf(ownerId, tokenId));
-
 export const endStreamsOfToken = (ownerId: string, tokenId: string): void =>
   endStreamsOfSession(readerOf(ownerId, tokenId));
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { noFormula } from '@/lib/core/format/csv';
 import { dayBegins, zoned } from '@/lib/core/format/zones';
-import { auditPairs, auditSentence } from './sentences';
+import { auditPairs, auditRemarks, auditSentence } from './sentences';
 
 test('formats an audit entry as a localised sentence, with its other details as label-value pairs', () => {
   const row = {
@@ -49,4 +49,59 @@ test('a Chinese name gets no spaces around it in a Chinese sentence', () => {
   const sentence = (objectName: string): string => auditSentence({ action: 'host.create', objectName }, 'zh');
   expect(sentence('db1')).toContain(' db1');
   expect(sentence('上海 一号机')).toBe(sentence('db1').replace(/ db1 ?/, '上海 一号机'));
+});
+
+test('shows changes with both values, and names as they are', () => {
+  const changes = [
+    { field: ['clusters', 'backup'], before: 'viewer', after: null },
+    { field: ['configuration', 'maxMemSize'], before: null, after: '8' },
+    { field: ['members'], before: [], after: [{ prodEast: true, constructor: 1 }] },
+  ];
+  expect(
+    auditPairs({ action: 'x', details: { changes } }, 'zh').map(([label, value]) => [
+      label.split(' › ').at(-1),
+      value,
+    ]),
+  ).toEqual([
+    ['backup', 'viewer → 无'],
+    ['maxMemSize', '无 → 8'],
+    ['成员', '无 → prodEast：是、constructor：1'],
+  ]);
+  const rescan = { action: 'cluster.rescan', details: { changes: [{ node: 'dn1' }] } };
+  expect(auditPairs(rescan, 'en')).toEqual([['Changes', 'Node: dn1']]);
+});
+
+test('the first line has the replaced values, but not every field of a new object', () => {
+  const remarks = (before: unknown): string[] =>
+    auditRemarks(
+      { action: 'x', details: { changes: [{ field: ['role'], before, after: 'operator' }] } },
+      'en',
+    );
+  expect([remarks('viewer'), remarks(null)]).toEqual([['Role: viewer → operator'], []]);
+});
+
+test('a refusal names its object, the attempted action and the invalid fields', () => {
+  const details = { object: 'anna', code: 'INVALID', invalid: ['isAdmin'] };
+  const refused = { action: 'account.create', objectName: 'prod', details };
+  expect(auditSentence(refused, 'en')).toBe('Create account anna');
+  expect(auditPairs(refused, 'en')).toEqual([
+    ['Error', 'INVALID'],
+    ['Invalid fields', 'Administrator'],
+  ]);
+  expect(auditSentence({ action: 'offsite-copy.create', details }, 'en')).toBe(
+    'Copy restore point anna to …',
+  );
+  const denied = {
+    action: 'access.denied',
+    objectName: 'olga',
+    details: { attempted: 'user.delete', object: 'olga' },
+  };
+  expect(auditSentence(denied, 'en')).toBe('Attempt a change that is not allowed: Delete user olga');
+  expect(auditSentence(denied, 'zh')).toBe('尝试执行不被允许的变更：删除用户 olga');
+  expect(auditPairs(denied, 'en')).toEqual([]);
+});
+
+test('each change of a user reads differently', () => {
+  const all = [{ passwordChanged: true }, { disabled: true }, { disabled: false }, { role: 'viewer' }, {}];
+  expect(new Set(all.map((details) => auditSentence({ action: 'user.update', details }, 'en'))).size).toBe(5);
 });

@@ -1,7 +1,8 @@
 import type { Difference } from '@/lib/core/differences';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import { sentences } from './action-words';
-import { changedWords, detailWords, ownWord, pathWords, valueWords } from './details';
+import { changedWords, detailWords, pathWords, valueWords } from './details';
+import { ownWord } from './own-words';
 import { signInReason } from './sign-in-reasons';
 
 /** An audit action, such as `host.create`. A host fix is named after the finding that offers it. */

@@ -99,6 +99,16 @@ test('a long list crosses pages with its filter, and says when it is cut', async
   await expect(deck('audit list', '', { limit: '0' })).rejects.toThrow('--limit must be');
 });
 
+test('the audit list searches, and shows changes and notes', async () => {
+  const details = { note: 'CHG-7', changes: [{ field: ['role'], before: 'viewer', after: 'operator' }] };
+  await db().auditEntry.create({
+    data: { userName: 'anna', action: 'user.update', objectName: 'olga', outcome: 'ok', details },
+  });
+  const { table } = await deck('audit list', '', { search: '修改用户 OLGA' });
+  expect(table).toMatch(/NOTE\n.*Change user olga · Role: viewer → operator +CHG-7$/);
+  expect((await deck('audit list', 'prod', { search: 'olga' })).advice).toBe('No entries match.');
+});
+
 test('an alert can be acknowledged, and needs --all once it is resolved', async () => {
   await deck('alerts ack', prod.alertId);
   expect((await deck('alerts list', 'prod')).table).toContain('acknowledged');
