@@ -1,21 +1,18 @@
 // @needs hosts=0
+
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { type RoleName, roles } from '@/lib/core/roles';
+import { handleConsole } from '@/lib/entry/api/console';
+import { allRequests } from '@/lib/entry/api/requests';
+import { requestAction } from '@/lib/entry/api/server-action';
 import { signOut } from '@/lib/identity/auth/sign-out';
 import { listUsers, updateUser } from '@/lib/identity/auth/update-user';
 import { statusHub } from '@/lib/monitoring/status/hub';
-import { loadAreas } from '@/lib/testing/access/rules';
 import { addUser, signIn, storeTarget } from '@/lib/testing/access/scene';
-import {
-  type Action,
-  type Handler,
-  loadSurface,
-  type Surface,
-  stubClientComponents,
-} from '@/lib/testing/access/surface';
+import { type Action, loadSurface, type Surface, stubClientComponents } from '@/lib/testing/access/surface';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { guarded } from '@/server/front.mjs';
 
@@ -25,17 +22,23 @@ vi.mock('next/headers', () => ({
   cookies: async () => ({ get: () => undefined }),
 }));
 
-let routes: Surface['routes'];
+vi.mock('next/cache', () => ({ revalidatePath() {} }));
+
 let actions: Surface['actions'];
-let closed: string[];
+/** Each request as a route, and each that can be one as an action. The routes of all operations come from one function. */
+const closed = [...allRequests]
+  .filter(([, { operation = 'start' }]) => operation === 'start')
+  .flatMap(([name, { method, upload, download }]) => [
+    `${method} /api/${name}`,
+    ...(upload || download ? [] : [name]),
+  ]);
+const isRoute = (name: string) => name.includes(' ');
 const cookies = new Map<RoleName, string>();
 
 withDatabase();
 beforeAll(async () => {
   stubClientComponents();
-  ({ routes, actions } = await loadSurface());
-  const forEverybody = (await loadAreas()).flatMap(({ rules }) => rules.public ?? []);
-  closed = [...routes.keys(), ...actions.keys()].filter((name) => !forEverybody.includes(name));
+  ({ actions } = await loadSurface());
   for (const role of roles) cookies.set(role, (await addUser({ username: role, role })).cookie);
 });
 
@@ -47,13 +50,11 @@ function as(role: RoleName | undefined): void {
 async function call(name: string, init: RequestInit = {}): Promise<Response> {
   const [method = '', address] = name.split(' ');
   const asked = new Request(`http://deck${address}`, { method, ...init });
-  const params = Promise.resolve({ clusterId: 'x', runId: 'x', number: 'x' });
-  return (routes.get(name) as Handler)(asked, { params });
+  return handleConsole(asked, { params: Promise.resolve({ name: address.split('/')[2] }) });
 }
 
 async function codeOf(name: string): Promise<string | undefined> {
-  const action = actions.get(name);
-  if (action) return (await action()).error?.code;
+  if (!isRoute(name)) return (await requestAction(name, undefined)).error?.code;
   const answer = await call(name);
   expect(answer.headers.get('cache-control'), name).toContain('no-store');
   if (answer.ok) return void (await answer.body?.cancel());
@@ -74,7 +75,7 @@ async function open() {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const ask = async (name: string, role: RoleName | undefined, origin: string | undefined) => {
-    const method = routes.has(name) ? name.split(' ')[0] : 'POST';
+    const method = isRoute(name) ? name.split(' ')[0] : 'POST';
     const headers = { ...(role && { cookie: cookies.get(role) }), ...(origin && { origin }) };
     const answer = await fetch(`${url}/${encodeURIComponent(name)}`, { method, headers } as RequestInit);
     return (await answer.json()).error.code as string | undefined;
@@ -100,8 +101,9 @@ test('every protected route and action rejects cross-origin requests and handles
 
 test('a body that is not a JSON object gets 400, and an oversized one gets 413 without being read in full', async () => {
   as('operator');
-  const raw = 'POST /api/packages/upload';
-  const taking = closed.filter((name) => /^(POST|PUT|PATCH|DELETE) /.test(name) && name !== raw);
+  const taking = closed.filter(
+    (name) => name.startsWith('POST ') && !allRequests.get(name.split('/')[2]).upload,
+  );
   expect(taking.length).toBeGreaterThan(3);
   for (const name of taking) {
     for (const body of ['{', '[]', 'null']) expect((await call(name, { body })).status, name).toBe(400);

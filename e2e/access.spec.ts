@@ -2,7 +2,7 @@
 import { administrator } from './support/arrange.ts';
 import { fillSignIn, signInByForm } from './support/pages.ts';
 import { changingButtons } from './support/rows.ts';
-import { act, apiRoutes, type Route, type ServerAction, serverActions } from './support/surface.ts';
+import { ACTION_PAGE, act, actionId } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 
 // app/access.int.test.ts verifies who may call each route and action. This file calls one of each on the built
@@ -11,9 +11,7 @@ import { expect, test } from './support/test.ts';
 const viewer = { username: 'vera', password: 'viewing-is-enough', role: 'viewer' } as const;
 const operator = { username: 'otto', password: 'operating-is-fun', role: 'operator' } as const;
 
-const route = () =>
-  apiRoutes().find(({ method, address }) => method === 'POST' && address.startsWith('/api')) as Route;
-const action = () => serverActions().find(({ name }) => name === 'updateUserAction') as ServerAction;
+const route = { method: 'POST', address: '/api/checkDrift' };
 
 test.use({ scenario: { users: [viewer, operator] } });
 
@@ -30,10 +28,10 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
 
   await test.step('a guest is redirected from pages to sign-in, and is rejected by a route and an action', async () => {
     const guest = await playwright.request.newContext({ baseURL: deck.url });
-    const { method, address } = route();
+    const { method, address } = route;
     expect((await guest.fetch(address, { method, data: {} })).status()).toBe(401);
     expect((await guest.get('/metrics?token=guessed')).status()).toBe(401);
-    expect(await act(guest, deck.url, action())).toContain('"AUTH-REQUIRED"');
+    expect(await act(guest, deck.url, 'updateUser')).toContain('"AUTH-REQUIRED"');
     for (const location of [
       'clusters',
       'hosts',
@@ -50,10 +48,10 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
 
   await test.step('cross-origin requests to a route and an action get 403, even with an administrator’s session', async () => {
     await signInByForm(page);
-    const { method, address } = route();
+    const { method, address } = route;
     for (const [where, how, headers] of [
       [address, method, {}],
-      [action().address, 'POST', { 'next-action': action().id }],
+      [ACTION_PAGE, 'POST', { 'next-action': actionId() }],
     ] as const) {
       const asked = {
         method: how,
@@ -101,7 +99,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
 
   await test.step('signing out ends the session on the server, not only in the browser', async () => {
     const thief = await playwright.request.newContext({ storageState: await context.storageState() });
-    expect((await thief.get(`${deck.url}/api/hosts`)).status()).toBe(200);
+    expect((await thief.get(`${deck.url}/api/listHosts`)).status()).toBe(200);
     // The page claims the tab when it is hydrated.
     await other.evaluate(() => sessionStorage.clear());
     await other.reload();
@@ -110,7 +108,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
     await other.getByRole('button', { name: 'Sign out' }).click();
     await expect(other).toHaveURL(/\/sign-in\b/);
     expect(await other.evaluate(() => sessionStorage.getItem('deck-query:any'))).toBeNull();
-    expect((await thief.get(`${deck.url}/api/hosts`)).status()).toBe(401);
+    expect((await thief.get(`${deck.url}/api/listHosts`)).status()).toBe(401);
     await thief.dispose();
   });
 

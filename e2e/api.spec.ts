@@ -173,9 +173,7 @@ test('the deck command applies configuration, and obeys confirmations, freezes a
     exceptions: [],
   };
   const save = async (more: object) =>
-    expect(await action(page, deck.url, 'saveChangeRulesAction', { ...rules, ...more })).toContain(
-      '"ok":true',
-    );
+    expect(await action(page, deck.url, 'updateChangeControl', { ...rules, ...more })).toContain('"ok":true');
   const restart = (...more: string[]) =>
     run('run rolling-restart --set aliases=computenode1 --yes --json --cluster', name, ...more);
   await save({ windows: [{ days: [1, 2, 3, 4, 5, 6, 7], from: '00:00', to: '00:00' }] });
@@ -185,7 +183,7 @@ test('the deck command applies configuration, and obeys confirmations, freezes a
 
   // The new user makes the request, because an account that the requester has just created cannot approve.
   const otto = { username: 'otto', password: 'a-second-pair-of-eyes' };
-  await action(page, deck.url, 'createUserAction', { ...otto, role: 'operator' });
+  await action(page, deck.url, 'createUser', { ...otto, role: 'operator' });
   await save({ approval: true });
   await signIn(page, otto);
   const ownToken = await newToken(page, deck.url, 'requester', 'operator');

@@ -20,7 +20,7 @@ import { fault, hosts, onHost, processesOf } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { acceptHazards, expectBriefReview, showCode } from './support/review';
-import { apiRoutes } from './support/surface.ts';
+import { allRequests } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 import { prefer, tour } from './support/tour.ts';
 
@@ -34,9 +34,9 @@ async function readAll(page: Page, clusterId: string): Promise<{ url: string; bo
   const numbers = (await revisions(page, clusterId)).map(({ number }) => number);
   const runId = runs[0].id as string;
   const hostId = 'none';
-  const routes = apiRoutes()
-    .filter(({ method, address }) => method === 'GET' && !/live$|follow|downloadLog/i.test(address))
-    .map(({ address }) => `${address}?clusterId=${clusterId}`);
+  const routes = allRequests()
+    .filter(({ method, name }) => method === 'GET' && !/live$|follow|downloadLog/i.test(name))
+    .map(({ name }) => `/api/${name}?clusterId=${clusterId}`);
   const locations = [
     ...tour({ clusterId, runId, hostId }),
     ...numbers.map((number) => `/clusters/${clusterId}/config/revisions/${number}`),

@@ -2,8 +2,8 @@
 
 import { CircleCheck } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import { useRequest } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
+import { useRequest } from '@/components/form/use-request';
 import { useAlertCounts } from '@/components/monitoring/status/use-live';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

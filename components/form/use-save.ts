@@ -12,7 +12,10 @@ import type { Action, Noted } from './use-action';
  * page may refresh under a form, whose input still rests on what it saw first. If the value has changed since, the
  * error shows how, and offers to overwrite it.
  */
-export function useSave<N extends SaveName>(name: N, read: Replaced<N>): Action<Noted<N>, ResultOf<N>> {
+export function useSave<N extends SaveName>(
+  name: N,
+  read: Replaced<N> | undefined,
+): Action<Noted<N>, ResultOf<N>> {
   const seen = useRef<unknown>(read);
   return async (input) => {
     const before = seen.current;

@@ -8,7 +8,7 @@ import { webhookRequest } from '@/lib/alerts/transports/presets';
 import { metricNames } from '@/lib/core/perf-columns';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import { ClusterSpec } from '@/lib/core/topology/spec';
-import { apiRoutes } from '@/lib/entry/api/routes';
+import { apiRoutes } from '@/lib/entry/api/requests';
 import { commands } from '@/lib/entry/cli/commands/table';
 import { FLAGS } from '@/lib/entry/cli/usage';
 import pages from '@/lib/entry/manual/pages.json';

@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { bundled } from './bundle.ts';
-import { act, type ServerAction, serverActions } from './surface.ts';
+import { act } from './surface.ts';
 
 export const action = (page: Page, url: string, wanted: string, input: object): Promise<string> =>
-  act(page.request, url, serverActions().find(({ name }) => name === wanted) as ServerAction, input);
+  act(page.request, url, wanted, input);
 
 export async function newToken(page: Page, url: string, name: string, role: string): Promise<string> {
-  const answer = await action(page, url, 'createTokenAction', { name, role, clusterIds: null, days: 90 });
+  const answer = await action(page, url, 'createToken', { name, role, clusterIds: null, days: 90 });
   return /deck_[\w-]{43}/.exec(answer)?.[0] ?? answer;
 }
 

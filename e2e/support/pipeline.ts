@@ -7,7 +7,7 @@ import { bundled } from './bundle.ts';
 import { onHost, sandbox } from './hosts.ts';
 import { signIn } from './pages.ts';
 import type { Deck } from './server.ts';
-import { act, type ServerAction, serverActions } from './surface.ts';
+import { act } from './surface.ts';
 import { expect, test } from './test.ts';
 
 export const SECRETS = {
@@ -27,8 +27,7 @@ export const keyOf = (host: string): Promise<string> =>
 /** The browser only creates the token. */
 export async function pipeline(page: Page, { url }: Deck) {
   await signIn(page);
-  const create = serverActions().find(({ name }) => name === 'createTokenAction') as ServerAction;
-  const answer = await act(page.request, url, create, {
+  const answer = await act(page.request, url, 'createToken', {
     name: 'ci',
     role: 'administrator',
     clusterIds: null,

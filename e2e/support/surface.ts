@@ -1,72 +1,56 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { APIRequestContext } from '@playwright/test';
 import { root } from './server.ts';
 
-export interface Route {
-  method: string;
-  /** Address with `x` for every parameter. */
-  address: string;
-}
-
-/** `app/api/runs/[runId]/route.ts` and `app/(console)/hosts/page` become addresses. */
-function addressOf(file: string): string {
-  const parts = path.dirname(file).split('/').slice(1);
-  return `/${parts
-    .filter((part) => !part.startsWith('('))
-    .map((part) => (part.startsWith('[') ? 'x' : part))
-    .join('/')}`;
-}
-
-/** Every route handler below app/, read from the sources so that a new one cannot be forgotten. */
-export function apiRoutes(): Route[] {
-  const files = readdirSync(path.join(root, 'app'), { recursive: true, encoding: 'utf8' });
-  return files
-    .filter((file) => file.endsWith('/route.ts'))
-    .flatMap((file) => {
-      const source = readFileSync(path.join(root, 'app', file), 'utf8');
-      const methods = source.matchAll(/export (?:async function|const) (GET|POST|PUT|PATCH|DELETE)\b/g);
-      return [...methods].map((match) => ({ method: match[1] as string, address: addressOf(`app/${file}`) }));
-    });
-}
-
-export interface ServerAction {
-  id: string;
+export interface Listed {
   name: string;
-  file: string;
-  /** A page that carries the action. */
-  address: string;
+  method: 'GET' | 'POST';
+  /** Such as `operator on cluster`. */
+  rule: string;
+  /** Set for the routes that each operation has in the API. */
+  operation?: string;
 }
 
-interface Manifest {
-  node: Record<string, { filename: string; exportedName: string; workers: Record<string, unknown> }>;
+/** Returns every request, from a process that can load Deck's server modules. */
+export function allRequests(): Listed[] {
+  const script = `import { allRequests } from '@/lib/entry/api/requests';
+import { ruleOf } from '@/lib/testing/access/rules';
+const listed = ([name, each]) => ({ name, method: each.method, rule: ruleOf(each), operation: each.operation });
+process.stdout.write(JSON.stringify([...allRequests].map(listed)), () => process.exit());`;
+  const args = ['--conditions=react-server', '--import', 'tsx', '--input-type=module', '-e', script];
+  return JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }));
 }
 
-/** Returns every server action in the build, from the list that Next itself uses. */
-export function serverActions(): ServerAction[] {
-  const manifest = JSON.parse(
+/** A page that carries the server action. */
+export const ACTION_PAGE = '/settings/account';
+
+/** Returns the id of the server action that performs requests, from the list that Next itself uses. */
+export function actionId(): string {
+  const { node } = JSON.parse(
     readFileSync(path.join(root, '.next/server/server-reference-manifest.json'), 'utf8'),
-  ) as Manifest;
-  return Object.entries(manifest.node).map(([id, { filename, exportedName, workers }]) => ({
-    id,
-    name: exportedName,
-    file: filename,
-    address: addressOf(Object.keys(workers)[0] ?? ''),
-  }));
+  );
+  return Object.keys(node).find((id) => node[id].exportedName === 'requestAction') ?? '';
 }
 
-/** Calls a server action as a page would, and returns the response body. */
+/** Sends a request through the server action as a page would, and returns the response body. A save overwrites what is there. */
 export async function act(
   request: APIRequestContext,
   url: string,
-  action: ServerAction,
-  input: unknown = {},
+  name: string,
+  input: object & { version?: string } = {},
 ): Promise<string> {
-  const answer = await request.post(`${url}${action.address}`, {
-    headers: { 'next-action': action.id, 'content-type': 'text/plain;charset=UTF-8', origin: url },
-    data: JSON.stringify([input]),
+  const answer = await request.post(`${url}${ACTION_PAGE}`, {
+    headers: { 'next-action': actionId(), 'content-type': 'text/plain;charset=UTF-8', origin: url },
+    data: JSON.stringify([name, input]),
     // As a browser does if the server closes an idle connection just when it is reused.
     maxRetries: 1,
   });
-  return answer.text();
+  const text = await answer.text();
+  // A save is refused without a version, and then with a wrong one, whose error has the current one.
+  const version = text.includes('"fields":{"version"')
+    ? 'none'
+    : /"current":\{"version":"(\w+)"/.exec(text)?.[1];
+  return version && version !== input.version ? act(request, url, name, { ...input, version }) : text;
 }

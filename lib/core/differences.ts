@@ -28,7 +28,8 @@ export function differences(
 ): Difference[] {
   if (canonicalJson(before) === canonicalJson(after)) return [];
   if (!hasFields(before) || !hasFields(after)) return [{ field, before, after }];
-  const [was, is] = [fieldsOf(before), fieldsOf(after)];
+  const was = fieldsOf(before);
+  const is = fieldsOf(after);
   return [...new Set([...was.keys(), ...is.keys()])].flatMap((key) =>
     differences(was.get(key), is.get(key), [...field, key]),
   );

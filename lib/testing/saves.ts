@@ -38,17 +38,22 @@ async function callerOf(userId: string): Promise<Caller> {
 }
 
 /** Makes a request as the console does for a signed-in user. Throws its error. */
-export async function asUser(userId: string, name: string, fields: Fields): ReturnType<typeof perform> {
+export async function asUser(
+  userId: string,
+  name: string,
+  fields: Fields,
+  http = new Request('http://deck'),
+): ReturnType<typeof perform> {
   const request = requestNamed(name) as AnyRequest;
   const actor = await callerOf(userId);
   const inPath = pathFields(request).filter((field) => fields[field] !== undefined);
   return perform(request, {
     user: { id: userId, sessionId: 'test', name: userId, role: actor.role, access: actor.access },
     actor,
-    http: new Request('http://deck'),
+    http,
     source: undefined,
     params: Object.fromEntries(inPath.map((field) => [field, String(fields[field])])),
-    fields: () => fields,
+    fields,
     parse: (schema) => schema.parse(fields) as Fields,
   });
 }
@@ -61,7 +66,7 @@ const errorOf = (attempt: Promise<unknown>): Promise<{ code?: string; detail?: F
 
 /** Returns what a save would replace, which is learnt as a form learns it: from a refusal. */
 export async function currentValue(userId: string, name: string, fields: Fields): Promise<unknown> {
-  const error = await errorOf(asUser(userId, name, { ...fields, version: 'none' }));
+  const error = await errorOf(asUser(userId, name, { ...fields, note: undefined, version: 'none' }));
   expect(error).toMatchObject({ code: 'SAVE-OUTDATED' });
   return (error.detail as { current: { value: unknown } }).current.value;
 }

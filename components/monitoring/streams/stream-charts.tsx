@@ -1,7 +1,7 @@
 'use client';
 
 import { useMemo, useState } from 'react';
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { ChartGrid } from '@/components/monitoring/overview/chart-grid';
 import { LineChart } from '@/components/monitoring/overview/line-chart';
 import { RangePicker } from '@/components/monitoring/overview/range-picker';

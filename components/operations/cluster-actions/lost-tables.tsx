@@ -1,7 +1,7 @@
 'use client';
 
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { Pending } from '@/components/operations/configure/pending';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';

@@ -3,7 +3,7 @@
 import { RefreshCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { type ComponentProps, useState } from 'react';
-import { shownError, unanswered, useRequest } from '@/components/form/requests';
+import { shownError, unanswered, useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

@@ -1,7 +1,7 @@
 'use client';
 
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react';
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { useTabState } from '@/components/form/use-tab-state';
 import type { ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';

@@ -2,8 +2,9 @@
 
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { RefreshCw } from 'lucide-react';
-import { post, shownError } from '@/components/form/requests';
+import { post } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
+import { shownError } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

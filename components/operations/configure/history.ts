@@ -1,6 +1,6 @@
 'use client';
 
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import type { Tone } from '@/components/ui/badge';
 import type { RevisionKind, RevisionStatus } from '@/lib/cluster/revisions/types';
 import type { Text } from '@/lib/core/text';

@@ -1,6 +1,6 @@
 'use client';
 
-import { shownError } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';

@@ -1,7 +1,8 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { post, shownError } from '@/components/form/requests';
+import { post } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { groupLines, groupText, isGroupKey } from '@/lib/cluster/revisions/documents';
 import { type SettingMark, settingMarks } from '@/lib/cluster/revisions/setting-marks';
 import type { ConfigReview, ConfigView } from '@/lib/cluster/revisions/types';

@@ -2,7 +2,7 @@
 
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
-import { shownError, unanswered } from '@/components/form/requests';
+import { shownError, unanswered } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';

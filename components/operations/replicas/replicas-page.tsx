@@ -3,7 +3,8 @@
 import { useMutation } from '@tanstack/react-query';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { post, shownError, useRequest } from '@/components/form/requests';
+import { post } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';

@@ -1,7 +1,8 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { read, shownError } from '@/components/form/requests';
+import { read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import type { ShownError } from '@/components/ui/error-notice';
 import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
 

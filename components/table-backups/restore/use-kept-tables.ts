@@ -1,7 +1,8 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
-import { read, shownError } from '@/components/form/requests';
+import { read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { useRunNudge } from '@/components/monitoring/status/use-live';
 import type { KeptTables } from '@/lib/workspace/data/types';
 

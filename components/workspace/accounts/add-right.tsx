@@ -1,8 +1,8 @@
 'use client';
 
 import { useId, useRef, useState } from 'react';
-import { useRequest } from '@/components/form/requests';
 import { type Action, useAction } from '@/components/form/use-action';
+import { useRequest } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';

@@ -1,7 +1,7 @@
 'use client';
 
-import { shownError, useRequest } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';

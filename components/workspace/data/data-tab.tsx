@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { LostTables } from '@/components/operations/cluster-actions/lost-tables';
 import { Button } from '@/components/ui/button';

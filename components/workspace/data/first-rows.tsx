@@ -1,7 +1,8 @@
 'use client';
 
 import { useMutation } from '@tanstack/react-query';
-import { post, shownError } from '@/components/form/requests';
+import { post } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';

@@ -2,7 +2,7 @@
 
 import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { ErrorNotice } from '@/components/ui/error-notice';

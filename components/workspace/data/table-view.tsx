@@ -1,6 +1,6 @@
 'use client';
 
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Pending } from '@/components/operations/configure/pending';

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { Pending } from '@/components/operations/configure/pending';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';

@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { Pending } from '@/components/operations/configure/pending';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';

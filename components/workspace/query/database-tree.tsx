@@ -1,7 +1,7 @@
 'use client';
 
 import { Database, Table2 } from 'lucide-react';
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 

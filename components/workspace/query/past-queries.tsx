@@ -1,6 +1,6 @@
 'use client';
 
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';

@@ -3,7 +3,8 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Play, Square } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { post, read, shownError } from '@/components/form/requests';
+import { post, read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { controlClass, Options } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';

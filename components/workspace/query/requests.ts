@@ -1,4 +1,5 @@
-import { post, read, shownError } from '@/components/form/requests';
+import { post, read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import type { ShownError } from '@/components/ui/error-notice';
 import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
 import type { DdbValue } from '@/lib/workspace/query/as-table';

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react';
 import uPlot from 'uplot';
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, controlClass, Options } from '@/components/ui/field';
 import { Plot, timeTicks } from '@/components/ui/plot';

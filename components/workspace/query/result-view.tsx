@@ -2,7 +2,8 @@
 
 import { ChartLine, Download } from 'lucide-react';
 import { useState } from 'react';
-import { addressOf, read, shownError } from '@/components/form/requests';
+import { addressOf, read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';

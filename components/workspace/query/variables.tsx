@@ -1,6 +1,6 @@
 'use client';
 
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { Table, Td } from '@/components/ui/table';
 import { bytes } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';

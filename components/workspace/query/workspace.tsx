@@ -2,7 +2,7 @@
 
 import { Plus, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Button } from '@/components/ui/button';

@@ -1,7 +1,8 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { addressOf, shownError } from '@/components/form/requests';
+import { addressOf } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { offline, type ShownError } from '@/components/ui/error-notice';
 import { fetchEvents } from '@/lib/core/http/fetch-events';
 import type { Period, Workload, WorkloadProgress } from '@/lib/workspace/workload/types';

@@ -35,7 +35,7 @@ export async function performInConsole(
     user,
     actor: await actorOf(user),
     params: paramsOf(request, given),
-    fields: () => given,
+    fields: given,
     parse: (schema) => schema.parse(given) as Record<string, unknown>,
   });
   return { request, saved, result: result instanceof Response ? result : forConsole(request, result) };

@@ -113,6 +113,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
   const { nearExpiry, ...caller } = await authenticate(secret, address);
   if (nearExpiry) headers.set('Token-Expires', nearExpiry.toISOString());
   const { route, params } = findRoute(method, path, headers);
+  if (!takesQuery(route)) requireKnown(queryOf(url), {});
   const { userId: id, userName: name, token, access } = caller;
   const { result, input, actor } = await perform(route, {
     user: { ...readerOf(id, token.id), name, role: access.deck ?? 'viewer', access },
@@ -121,11 +122,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
     source: `${method} ${url.pathname}`,
     params,
     idsOf: (named, clusterId) => idsOf(named, { access, clusterId }),
-    async fields() {
-      if (takesQuery(route)) return queryOf(url);
-      requireKnown(queryOf(url), {});
-      return { ...(await readJson(request)) };
-    },
+    fields: takesQuery(route) ? queryOf(url) : { ...(await readJson(request)) },
     parse: parserFor(route, access),
     once: onceFor({
       key: request.headers.get('idempotency-key'),

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { Env } from '@/lib/core/env';
 import { expecting } from '@/lib/core/input/rule';
@@ -9,24 +7,10 @@ import { CreateUserInput } from '@/lib/identity/auth/schemas';
 import { SignInInput } from '@/lib/identity/sign-in/sign-in';
 import { ClusterFile } from '@/lib/operations/deploy/file/schema';
 import { operations } from '@/lib/registry/kinds';
-import { sources } from '@/lib/testing/access/surface';
 import { messageFaults, partsOf } from '@/lib/testing/schema-walk';
-import { apiRoutes } from './routes';
-
-// Each action and route becomes its schema.
-vi.mock('@/lib/identity/auth/action', () => ({ defineAction: (_: string, schema: unknown) => schema }));
-vi.mock('@/lib/identity/auth/route', () => ({ defineRoute: (_: string, schema: unknown) => schema }));
+import { allRequests } from './requests';
 
 type Named = [string, unknown];
-
-async function consoleInputs(): Promise<Named[]> {
-  const files = sources.filter((file) => /define(Action|Route)\(/.test(readFileSync(file, 'utf8')));
-  const found: Named[] = [];
-  for (const file of files)
-    for (const [name, schema] of Object.entries(await import(path.resolve(file))))
-      found.push([file.endsWith('/route.ts') ? `${name} ${path.dirname(file)}` : name, schema]);
-  return found;
-}
 
 function faultsOf(inputs: Named[]): string[] {
   const seen = new Set<z.ZodType>();
@@ -35,17 +19,13 @@ function faultsOf(inputs: Named[]): string[] {
     .flatMap(([at, schema]) => messageFaults(at, schema));
 }
 
-test('every input says what it accepts, in both languages and with an example', async () => {
-  const inConsole = await consoleInputs();
-  expect(inConsole.filter(([, schema]) => schema instanceof z.ZodType).length).toBeGreaterThan(150);
+test('every input says what it accepts, in both languages and with an example', () => {
+  const inputs = [...allRequests].map(([name, { input }]): Named => [name, input]);
+  expect(inputs.filter(([, schema]) => schema instanceof z.ZodType).length).toBeGreaterThan(300);
   expect(
     faultsOf([
-      ...inConsole,
+      ...inputs,
       ...Object.entries(operations).map(([kind, { input }]): Named => [kind, input]),
-      ...apiRoutes.flatMap(({ id, query, body }): Named[] => [
-        [id, query],
-        [id, body],
-      ]),
       ...Object.entries({ ClusterFile, ClusterSpec, CreateUserInput, SignInInput, Env }),
     ]),
   ).toEqual([]);

@@ -1,41 +1,43 @@
 // @needs hosts=0
+
 import { afterEach, expect, test, vi } from 'vitest';
-import { fullAccess } from '@/lib/core/access';
+import { versionOf } from '@/lib/core/versions';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { db } from '@/lib/platform/db/client';
 import { cluster, get, post, target, withApi } from '@/lib/testing/api-calls';
 import { outcome } from '@/lib/testing/outcome';
 import { newCluster } from '@/lib/testing/runs/database';
+import { asUser, currentValue } from '@/lib/testing/saves';
 import { requireDeployed } from './existing-cluster';
-import { apiRoutes } from './routes';
+import { apiRoutes } from './requests';
 
 withApi();
 afterEach(() => vi.restoreAllMocks());
 
-const actor = { userName: 'ann', role: 'administrator', access: fullAccess };
 const routeOf = (id) => apiRoutes.find((route) => route.id === id);
 /** Calls a handler with ids whose objects were deleted after their names were looked up. */
-const handled = (id, given) => outcome(routeOf(id).handle({ actor, ...given }));
+const handled = (id, fields, http?) => outcome(asUser('ann', id, fields, http));
 
 test('an unknown alert rule is not found', async () => {
   expect(await post('/alert-rules/unknown')).toMatchObject({ status: 404, error: { code: 'NOT-FOUND' } });
 });
 
 test('a package that has been deleted is not found', async () => {
-  expect(await handled('getPackage', { params: { packageId: 'gone' } })).toBe('NOT-FOUND');
+  expect(await handled('getPackage', { packageId: 'gone' })).toBe('NOT-FOUND');
 });
 
 test('a cluster that has been deleted takes no plugin file', async () => {
   const request = new Request('http://deck/', { method: 'POST', body: 'x = 1' });
-  const given = { request, params: { clusterId: 'gone' }, query: { name: 'start.dos' } };
-  expect(await handled('uploadPluginFile', given)).toBe('NOT-FOUND');
+  const given = { clusterId: 'gone', name: 'start.dos' };
+  expect(await handled('uploadPluginFile', given, request)).toBe('NOT-FOUND');
   expect(request.bodyUsed).toBe(false);
 });
 
 test('backups are not copied to a host that has been deleted', async () => {
   const { clusterId } = target;
-  const given = { params: { clusterId }, body: { copyTo: { hostId: 'gone', dir: '/backups' } } };
-  expect(await handled('updateBackupSchedule', given)).toBe('NOT-FOUND');
+  const given = { clusterId, copyTo: { hostId: 'gone', dir: '/data/backups' } };
+  const version = versionOf(await currentValue('ann', 'updateBackupSchedule', given));
+  expect(await handled('updateBackupSchedule', { ...given, version })).toBe('NOT-FOUND');
   expect((await backupSettings(clusterId)).copyTo).toBeUndefined();
 });
 
@@ -49,7 +51,7 @@ test('only a deployed cluster has a status', async () => {
 
 test('a response that does not match its schema is a server error, and is not sent', async () => {
   const route = apiRoutes.find(({ method, path }) => method === 'GET' && path === '/alert-rules');
-  vi.spyOn(route, 'handle').mockResolvedValue({ secret: 'planted-secret' });
+  vi.spyOn(route, route.forApi ? 'forApi' : 'run').mockResolvedValue({ secret: 'planted-secret' });
   const response = await get('/alert-rules');
   expect(response).toMatchObject({ status: 500, error: { code: expect.stringMatching(/^UNEXPECTED/) } });
   expect(JSON.stringify(response)).not.toContain('planted-secret');
@@ -66,7 +68,7 @@ test.each([
 });
 
 test('an unknown name that cannot be an id never reaches the handler', async () => {
-  const handle = vi.spyOn(routeOf('getStatus'), 'handle');
+  const handle = vi.spyOn(routeOf('getStatus'), 'run');
   expect(await get('/clusters/..%2Fother/status')).toMatchObject({ status: 404 });
   expect(handle).not.toHaveBeenCalled();
 });
@@ -86,7 +88,7 @@ test.each([
   ['start.sh', 'x = 2', 'INVALID', 0],
 ])('the upload of the plugin file %s with the text %j ends as %s', async (name, body, code, stored) => {
   const request = new Request('http://deck/', { method: 'POST', body });
-  const given = { request, params: { clusterId: target.clusterId }, query: { name } };
-  expect(await handled('uploadPluginFile', given)).toBe(code);
+  const given = { clusterId: target.clusterId, name };
+  expect(await handled('uploadPluginFile', given, request)).toBe(code);
   expect(await db().pluginFile.count({ where: { fileName: name } })).toBe(stored);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { operations } from '@/lib/registry/kinds';
 import { handleApi } from './handle';
-import { apiRoutes } from './routes';
+import { apiRoutes } from './requests';
 
 const response = await handleApi(new Request('http://deck/api/v1/openapi.json'));
 const text = await response.text();

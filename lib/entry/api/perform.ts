@@ -26,8 +26,8 @@ export interface Arrival {
   params: Record<string, string>;
   /** Replaces names in some of `params` with ids. */
   idsOf?(params: Record<string, string>, clusterId?: string): Promise<Record<string, string>>;
-  /** Reads the other fields. */
-  fields(): Fields | Promise<Fields>;
+  /** The query or body. */
+  fields: Fields;
   parse(schema: z.ZodType, fields: Fields, params: Record<string, string>): Fields | Promise<Fields>;
   once?: Once;
 }
@@ -47,14 +47,13 @@ const Nothing = z.object({});
  * version of a save, and the audit entry of a refusal. The caller has been authenticated.
  */
 export async function perform(request: AnyRequest, arrival: Arrival): Promise<Performed> {
-  const { user, http, idsOf = async (params) => params, once = (_, start) => start() } = arrival;
+  const { user, http, fields, idsOf = async (params) => params, once = (_, start) => start() } = arrival;
   const { access } = user;
   const signedIn = whileSignedIn(user);
   const actor: Caller = { ...arrival.actor, userId: user.id, role: user.role, access, outcomes: new Set() };
   const params = { ...arrival.params };
   // With the role known from the path, a user who lacks it learns nothing from names or from the input's errors.
   const isByPath = request.path !== undefined && typeof request.on !== 'function';
-  let fields: Fields = {};
   let isAdmitted = false;
   const admit = async (named: Fields): Promise<void> => {
     actor.role = await authorize(access, request.role, named, request.on);
@@ -64,6 +63,8 @@ export async function perform(request: AnyRequest, arrival: Arrival): Promise<Pe
     if (request.method === 'POST') await requireUnlocked(named, request, access);
   };
   try {
+    const { note, version } = z.object(extrasOf(request)).parse(fields) as Record<string, string | undefined>;
+    if (note) actor.note = note;
     if (params.clusterId) Object.assign(params, await idsOf({ clusterId: params.clusterId }));
     if (isByPath) await admit(params);
     else requireAnywhere(access, request.role);
@@ -72,9 +73,6 @@ export async function perform(request: AnyRequest, arrival: Arrival): Promise<Pe
     if (isByPath && params.clusterId && !request.starts)
       await existingCluster({ clusterId: params.clusterId });
     if (isByPath) await checkLock(params);
-    fields = await arrival.fields();
-    const { note, version } = z.object(extrasOf(request)).parse(fields) as Record<string, string | undefined>;
-    if (note) actor.note = note;
     const input = { ...params, ...(await arrival.parse(request.input ?? Nothing, fields, params)) };
     if (!isByPath) {
       await admit(input);

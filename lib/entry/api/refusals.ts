@@ -7,8 +7,9 @@ import { clusterOf } from '@/lib/identity/auth/scope';
 import { auditDenied } from '@/lib/platform/audit/denied';
 import { type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
+import { storedHeading } from '@/lib/runs/stored-plan';
 import { catalogOf } from './names/resolve';
-import type { AnyRequest, Caller } from './request';
+import { type AnyRequest, type Caller, pathFields } from './request';
 
 /** The codes that deny a user something, as opposed to reporting a mistake, a conflict or a fault. */
 const DENIED = [
@@ -36,13 +37,28 @@ const short = (value: unknown): string | undefined =>
   typeof value === 'string' ? value.slice(0, 200) : undefined;
 
 /** Returns the name of what a request is about, other than its cluster. */
-async function objectOf({ fields, actor: { access } }: Attempt): Promise<string | undefined> {
-  for (const [field, id] of Object.entries(fields)) {
-    const catalog = field === 'clusterId' || typeof id !== 'string' ? undefined : catalogOf(field);
-    const found = (await catalog?.list({ access }))?.find((each) => each.id === id);
-    if (found && !fields.name) return found.name;
-  }
-  return short(fields.name ?? fields.username ?? fields.fix);
+async function objectOf({ request, fields, actor: { access } }: Attempt): Promise<string | undefined> {
+  const field = pathFields(request).findLast((each) => each !== 'clusterId') ?? '';
+  const stored = (await catalogOf(field)?.list({ access }))?.find(({ id }) => id === fields[field]);
+  const named =
+    stored?.name ??
+    fields.name ??
+    fields.username ??
+    fields.fix ??
+    fields.check ??
+    fields.number ??
+    fields.alias;
+  return short(typeof named === 'number' ? String(named) : named);
+}
+
+/** Returns the title of the run or change request that a request decides about. */
+async function titleOf({ runId, requestId }: Attempt['fields'], clusterId: string): Promise<unknown> {
+  if (typeof requestId === 'string')
+    return (
+      await db().changeRequest.findFirst({ where: { id: requestId, clusterId }, select: { title: true } })
+    )?.title;
+  const run = typeof runId === 'string' && (await db().run.findFirst({ where: { id: runId, clusterId } }));
+  return run ? storedHeading(run).title : undefined;
 }
 
 async function recordOf(attempt: Attempt): Promise<Omit<AuditRecord, 'action'>> {
@@ -52,7 +68,11 @@ async function recordOf(attempt: Attempt): Promise<Omit<AuditRecord, 'action'>> 
   const object = await objectOf(attempt);
   return {
     ...(cluster ? about('cluster', id, cluster.name) : { objectName: object }),
-    details: { kind: short(fields.kind) ?? attempt.request.operation, object },
+    details: {
+      title: cluster ? await titleOf(fields, id) : undefined,
+      kind: short(fields.kind) ?? attempt.request.operation,
+      object,
+    },
   };
 }
 

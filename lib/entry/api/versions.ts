@@ -4,7 +4,7 @@ import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { versionOf } from '@/lib/core/versions';
 import { invalidField } from './parse';
-import type { AnyRequest, Caller } from './request';
+import { type AnyRequest, type Caller, pathFields } from './request';
 
 interface Save {
   input: Record<string, unknown>;
@@ -25,15 +25,16 @@ const outdated = (value: unknown): AppError =>
 
 /** Runs a save, unless the value that it replaces no longer has the given version. Only a token may give none. */
 export function saveIfCurrent(
-  { replaces, audit }: AnyRequest,
+  request: AnyRequest,
   { input, actor, version }: Save,
   save: () => Promise<unknown>,
 ): Promise<{ result: unknown; saved?: unknown }> {
   if (version === undefined && !actor.token)
     invalidField(['version'], { en: 'Reload the page, and save again.', zh: '请刷新页面后重新保存。' });
-  const read = async (): Promise<unknown> => (await replaces?.(input, actor)) ?? null;
+  const read = async (): Promise<unknown> => (await request.replaces?.(input, actor)) ?? null;
+  const object = [request.audit, ...pathFields(request).map((field) => input[field])].join(' ');
   // Otherwise two saves of one version would both pass.
-  return singleton('saves', keyedMutex)(`${audit} ${input.clusterId}`, async () => {
+  return singleton('saves', keyedMutex)(object, async () => {
     const current = version === undefined ? undefined : await read();
     if (current !== undefined && versionOf(current) !== version) throw outdated(current);
     const result = await save();

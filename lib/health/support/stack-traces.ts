@@ -18,7 +18,7 @@ import type { TraceInput } from './schemas';
 import { surveyNode } from './survey';
 import { parseTrace, traceCommand } from './trace-command';
 import { alreadyTraced, noProcess, traceError } from './trace-errors';
-import { limits, type SupportView, type TextPage } from './types';
+import { limits, type TextPage } from './types';
 
 type Stored = { text: string; isCut: boolean };
 
@@ -106,7 +106,7 @@ export async function takeStackTrace({ clusterId, alias }: TraceInput, actor: Ac
   }
 }
 
-export async function listTraces(clusterId: string): Promise<SupportView['traces']> {
+export async function listTraces(clusterId: string): Promise<{ id: string; alias: string; at: number }[]> {
   const rows = await db().stackTrace.findMany({
     where: { clusterId },
     select: { id: true, alias: true, createdAt: true },

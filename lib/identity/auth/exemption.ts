@@ -13,7 +13,7 @@ import { clusterOf, type Scope } from './scope';
  */
 export type Exemption = 'reads' | 'deck-only' | 'request' | 'first-aid' | 'checks-itself';
 
-export interface HandlerOptions<I> {
+interface HandlerOptions<I> {
   on?: Scope<I>;
   exempt?: Exemption;
 }

@@ -17,12 +17,6 @@ export async function clusterOfRun(runId: string): Promise<string | null> {
   return run?.clusterId ?? null;
 }
 
-/** Returns the cluster of an incident, or null if it has none or does not exist. */
-export async function clusterOfIncident(id: string): Promise<string | null> {
-  const incident = await db().alertIncident.findUnique({ where: { id }, select: { clusterId: true } });
-  return incident?.clusterId ?? null;
-}
-
 /** Returns the cluster that a request with this input is about, or null. */
 export async function clusterOf<I>(input: I, scope?: Scope<I>): Promise<string | null> {
   if (typeof scope === 'function') return scope(input);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { AnyRequest, Caller } from '@/lib/entry/api/request';
 
 /** While `on`, handlers are replaced, so that every action can be called without valid input and without effect. */
 export const probing = { on: false };
@@ -23,32 +24,30 @@ interface JsonSchema {
   allOf?: JsonSchema[];
 }
 
-const fieldsOf = ({ properties = {}, anyOf = [], oneOf = [], allOf = [] }: JsonSchema): string[] => [
+const fieldsIn = ({ properties = {}, anyOf = [], oneOf = [], allOf = [] }: JsonSchema): string[] => [
   ...Object.keys(properties),
-  ...[...anyOf, ...oneOf, ...allOf].flatMap(fieldsOf),
+  ...[...anyOf, ...oneOf, ...allOf].flatMap(fieldsIn),
 ];
 
-type Define = (
-  needed: never,
-  schema: z.ZodType,
-  handler: never,
-  options: never,
-) => (...args: unknown[]) => unknown;
+/** Returns the names of an input's fields. */
+export const fieldsOf = (input: z.ZodType | undefined): string[] =>
+  input ? fieldsIn(z.toJSONSchema(input, { io: 'input', unrepresentable: 'any' }) as JsonSchema) : [];
 
 /**
- * Wraps `defineAction` or `defineRoute`. The probe has the real role, scope and input fields, but accepts any values.
- * Its handler only reports the role that the real one would act with, and its exemption.
+ * Returns a function that makes a call with the request's handler replaced while probing is on. The probe has the real
+ * role, scope and input fields, but accepts any values. It only reports the role that the handler would act with.
  */
-export function withProbe(define: Define): Define {
-  return (needed, schema, handler, options) => {
-    const fields = fieldsOf(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as JsonSchema);
-    const lenient = z.object(Object.fromEntries(fields.map((field) => [field, z.any().optional()])));
-    const report = async (_input: unknown, { actor }: { actor: { role: string } }) => ({
-      actsAs: actor.role,
-      exempt: (options as { exempt?: string } | undefined)?.exempt,
-    });
-    const real = define(needed, schema, handler, options);
-    const probe = define(needed, lenient, report as never, options);
-    return (...args) => (probing.on ? probe : real)(...args);
+export function probed(request: AnyRequest): <T>(call: () => Promise<T>) => Promise<T> {
+  const { input, output, replaces, forApi, run } = request;
+  const probe = {
+    input: z.object(Object.fromEntries(fieldsOf(input).map((field) => [field, z.any().optional()]))),
+    output: z.any(),
+    replaces: undefined,
+    forApi: undefined,
+    run: (_: unknown, actor: Caller) => ({ actsAs: actor.role }),
+  };
+  return (call) => {
+    if (probing.on) Object.assign(request, probe);
+    return call().finally(() => Object.assign(request, { input, output, replaces, forApi, run }));
   };
 }

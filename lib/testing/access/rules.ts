@@ -1,7 +1,6 @@
-import { readdirSync } from 'node:fs';
-import path from 'node:path';
 import type { RoleName } from '@/lib/core/roles';
-import type { Exemption } from '@/lib/identity/auth/exemption';
+import { type AnyRequest, paramsIn } from '@/lib/entry/api/request';
+import { fieldsOf } from './probe';
 
 /**
  * Who may use something. The role is needed on the `cluster` that the request is about, on `deck` as a whole, or on `any`
@@ -18,20 +17,14 @@ export interface ClusterFixture {
   hostId: string;
 }
 
-/** The default export of each file in `areas`. */
-export interface Area {
-  /** Names look like `saveRuleAction`, `GET /api/runs/[runId]`, `page /alerts` and `API GET /runs/{runId}`. */
-  rules: Partial<Record<Rule, string[]>>;
-  /** The actions and routes other than GET, by their exemption from the lock on direct changes. */
-  changes?: Partial<Record<Exemption | 'locked', string[]>>;
-  /** Stores the area's rows for a cluster. Put `target.name` in them, so that a leak shows. */
-  arrange?(target: ClusterFixture): Promise<unknown>;
-  /** Input fields, path and query parameters by name. `clusterId`, `runId` and `hostId` are always given. */
-  inputs?: Record<string, (target: ClusterFixture) => object>;
-}
-
-/** Returns the tables of all areas. */
-export function loadAreas(): Promise<Area[]> {
-  const dir = path.join(import.meta.dirname, 'areas');
-  return Promise.all(readdirSync(dir).map(async (file) => (await import(path.join(dir, file))).default));
+/** Returns the rule that a request declares. `fields` are those from which its role's scope can come. */
+export function ruleOf(
+  request: AnyRequest,
+  fields: string[] = request.path
+    ? [...paramsIn(request.path), ...paramsIn(request.also?.path)]
+    : fieldsOf(request.input),
+): Rule {
+  const { role, on } = request;
+  if (typeof on === 'string') return `${role} on ${on}`;
+  return `${role} on ${on || fields.includes('clusterId') || fields.includes('runId') ? 'cluster' : 'deck'}`;
 }

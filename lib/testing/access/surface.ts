@@ -60,8 +60,6 @@ export async function loadSurface(): Promise<Surface> {
   const found: Surface = { routes: new Map(), actions: new Map(), pages: new Map(), layouts: new Map() };
   for (const file of sources) {
     const load = () => import(path.resolve(file));
-    // The API takes tokens instead of sessions, and lists its own routes.
-    if (file.startsWith('app/api/v1/')) continue;
     if (file.endsWith('/route.ts')) {
       for (const [method, handler] of Object.entries<Handler>(await load()))
         if (/^[A-Z]+$/.test(method)) found.routes.set(`${method} ${addressOf(file)}`, handler);
@@ -84,26 +82,6 @@ function split(name: string, input: Input): { params: Input; rest: Input } {
   const names = [...name.matchAll(/\[(\w+)\]/g)].map(([, param = '']) => param);
   const params = Object.fromEntries(names.map((param) => [param, input[param] ?? '1']));
   return { params, rest: Object.fromEntries(Object.entries(input).filter(([key]) => !names.includes(key))) };
-}
-
-/** Calls a route. A stream is closed after its first events. */
-export async function callRoute(
-  name: string,
-  handler: Handler,
-  input: Input,
-): Promise<Answer & { headers: Headers }> {
-  const [method = ''] = name.split(' ');
-  const { params, rest } = split(name, input);
-  const left = new AbortController();
-  const query = method === 'GET' ? new URLSearchParams(rest as Record<string, string>) : '';
-  const init = { method, signal: left.signal, ...(method !== 'GET' && { body: JSON.stringify(rest) }) };
-  const response = await handler(new Request(`http://deck/?${query}`, init), {
-    params: Promise.resolve(params),
-  });
-  const { headers } = response;
-  if (headers.get('content-type')?.includes('event-stream')) setImmediate(() => left.abort());
-  const text = Buffer.from(await response.arrayBuffer()).toString();
-  return { text, headers, code: response.ok ? undefined : JSON.parse(text).error.code };
 }
 
 /** Runs the server components in a tree. Client components are reduced to their props, which is what Next sends. */

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { read, useRequest } from '@/components/form/requests';
+import { read } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 
 export const useTimeDatabases = (clusterId: string) => useRequest('listTimePartitions', { clusterId });
 

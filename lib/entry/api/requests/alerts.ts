@@ -5,8 +5,7 @@ import { findIncidents, openIncidents } from '@/lib/alerts/incidents/queries';
 import type { IncidentView } from '@/lib/alerts/incidents/view';
 import { severities } from '@/lib/alerts/severity';
 import { OfCluster } from '@/lib/cluster/records/schemas';
-import { visibleClusters, wantedClusters } from '@/lib/core/access';
-import { clusterOfIncident } from '@/lib/identity/auth/scope';
+import { notVisible, visibleClusters, wantedClusters } from '@/lib/core/access';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { db } from '@/lib/platform/db/client';
 import type { Alert as Stored } from '@/lib/platform/db/generated/client';
@@ -83,6 +82,11 @@ const published = (view: IncidentView): Incident => ({
   acknowledgedBy: view.acknowledgedBy ?? null,
 });
 
+function clusterOf(row: { clusterId: string | null } | null): string | null {
+  if (!row) throw notVisible();
+  return row.clusterId;
+}
+
 const read = { method: 'GET', tag: 'Alerts', role: 'viewer', on: 'any' } as const;
 const acknowledge = {
   method: 'POST',
@@ -124,7 +128,7 @@ export const alerts = {
     ...acknowledge,
     path: '/alerts/{alertId}/acknowledge',
     summary: 'Acknowledge an open alert',
-    on: async ({ alertId: id }) => (await db().alert.findUnique({ where: { id } }))?.clusterId ?? null,
+    on: async ({ alertId: id }) => clusterOf(await db().alert.findUnique({ where: { id } })),
     output: Alert,
     async run({ alertId: id }, actor) {
       await acknowledgeAlert(id, actor);
@@ -154,7 +158,7 @@ export const alerts = {
     ...acknowledge,
     path: '/incidents/{incidentId}/acknowledge',
     summary: 'Acknowledge an open incident with all of its alerts',
-    on: ({ incidentId }) => clusterOfIncident(incidentId),
+    on: async ({ incidentId: id }) => clusterOf(await db().alertIncident.findUnique({ where: { id } })),
     output: Incident,
     async run({ incidentId: id }, actor) {
       await acknowledgeIncident(id, actor);
