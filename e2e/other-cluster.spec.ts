@@ -9,7 +9,7 @@ import { hosts, onEveryHost, processesOf } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { root } from './support/server.ts';
-import { act, serverActions } from './support/surface.ts';
+import { act, allRequests } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 import { clusterPages, open } from './support/tour.ts';
 
@@ -73,11 +73,15 @@ async function fingerprint(): Promise<unknown> {
   };
 }
 
+/** These are about a run, a request, an alert, a login, a shell, a draft or a cluster file, or do what a tried one does. */
+const ELSEWHERE =
+  /Run$|[rR]esume|skipWait|Request$|^acknowledge|Silence$|Certificate|Login$|ClusterPassword|Script$|Shell|Figures|FirstRows|AccountAddresses|^renewAccount|compareCluster|ClusterChanges|previewConfig|updateBackupPolicy|setAutoRestart$/;
+
 type Asked = [action: string, input?: object];
 
 /** Builds a request to one of the three actions that handle every kind of operation. */
-const operation = (what: 'review' | 'dryRun' | 'begin', kind: string, input: object = {}): Asked => [
-  `${what}OperationAction`,
+const operation = (what: 'review' | 'dryRun' | 'start', kind: string, input: object = {}): Asked => [
+  `${what}Operation`,
   { kind, input: { clusterId: solo.id, ...input } },
 ];
 const nameOf = ([name, input = {}]: Asked) => ('kind' in input ? `${name} ${input.kind}` : name);
@@ -120,103 +124,103 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
   return {
     /** These need the nodes, so they are rejected before a run starts. */
     refused: [
-      operation('begin', 'configure', change('cluster.cfg')),
-      ['reviewAdoptionAction'],
-      ['adoptDriftAction', { shown: [] }],
-      ['restoreDriftAction'],
-      ['checkCompatibilityAction'],
-      ['stopActivityAction', { node: 'datanode1', kind: 'session', id: '1' }],
-      ['createAccountAction', { name: 'eve', password: 'Pw-123456', isAdmin: false, groups: [] }],
-      ['disableAccountAction', { name: 'eve' }],
-      ['resetAccountPasswordAction', { name: 'eve', password: 'Pw-123456' }],
-      ['deleteAccountAction', { name: 'eve' }],
-      ['createGroupAction', { name: 'quants', members: [] }],
-      ['setMembersAction', { name: 'quants', members: [] }],
-      ['deleteGroupAction', { name: 'quants' }],
-      ['changeRightAction', { name: 'eve', how: 'grant', right: 'SCRIPT_EXEC', object: '' }],
-      ['setLimitsAction', { name: 'eve', priority: 2 }],
-      ['unlockAccountAction', { name: 'eve' }],
+      operation('start', 'configure', change('cluster.cfg')),
+      ['reviewDriftAdoption'],
+      ['adoptDrift', { shown: [] }],
+      ['reviewDriftRestore'],
+      ['createCompatibilityReport'],
+      ['stopWork', { node: 'datanode1', kind: 'session', id: '1' }],
+      ['createAccount', { name: 'eve', password: 'Pw-123456', isAdmin: false, groups: [] }],
+      ['disableAccount', { name: 'eve' }],
+      ['resetAccountPassword', { name: 'eve', password: 'Pw-123456' }],
+      ['deleteAccount', { name: 'eve' }],
+      ['createAccountGroup', { name: 'quants', members: [] }],
+      ['setAccountGroupMembers', { name: 'quants', members: [] }],
+      ['deleteAccountGroup', { name: 'quants' }],
+      ['changeAccountRight', { name: 'eve', how: 'grant', right: 'SCRIPT_EXEC', object: '' }],
+      ['setAccountLimits', { name: 'eve', priority: 2 }],
+      ['unlockAccount', { name: 'eve' }],
       operation('review', 'start', { aliases: ['datanode1'] }),
-      operation('begin', 'start', { aliases: ['datanode1'] }),
-      operation('begin', 'restart', { aliases: ['computenode1'] }),
-      operation('begin', 'rolling-restart'),
+      operation('start', 'start', { aliases: ['datanode1'] }),
+      operation('start', 'restart', { aliases: ['computenode1'] }),
+      operation('start', 'rolling-restart'),
       operation('review', 'setup', setup),
       operation('dryRun', 'setup', setup),
-      operation('begin', 'setup', setup),
-      operation('begin', 'restore-replicas'),
-      operation('begin', 'repair-replicas', { repair: 'report', chunkIds: ['a'] }),
-      operation('begin', 'rebalance'),
-      operation('begin', 'balance-volumes', { alias: 'datanode1' }),
+      operation('start', 'setup', setup),
+      operation('start', 'restore-replicas'),
+      operation('start', 'repair-replicas', { repair: 'report', chunkIds: ['a'] }),
+      operation('start', 'rebalance'),
+      operation('start', 'balance-volumes', { alias: 'datanode1' }),
       operation('review', 'upgrade', upgrade),
-      operation('begin', 'upgrade', upgrade),
+      operation('start', 'upgrade', upgrade),
     ] as Asked[],
     /** These start a run, which finds the other cluster where its own nodes should be. */
     failed: [
-      operation('begin', 'set-online', { aliases: ['datanode1'], name: 'maxMemSize', value: '3' }),
-      operation('begin', 'start', { aliases: ['controller1'] }),
-      operation('begin', 'backup', { mode: 'stop', programs: false, note: '' }),
-      ['letComeBackAction', { on: true }],
+      operation('start', 'set-online', { aliases: ['datanode1'], name: 'maxMemSize', value: '3' }),
+      operation('start', 'start', { aliases: ['controller1'] }),
+      operation('start', 'backup', { mode: 'stop', programs: false, note: '' }),
+      ['setAutoRestartFromPage', { on: true }],
     ] as Asked[],
     /** These work on the cluster's own directories and find nothing to stop. */
     own: [
-      operation('begin', 'configure', change('controller.cfg:controller1')),
-      operation('begin', 'licence', licence),
-      operation('begin', 'install-plugin', { fileId }),
-      operation('begin', 'stop', { aliases: ['datanode1', 'agent2', 'controller3'] }),
-      operation('begin', 'stop'),
-      ...['install', 'enable', 'disable', 'remove'].map((each) => operation('begin', `services-${each}`)),
-      operation('begin', 'launch-commands', { nodes: [{ alias: 'controller1', accepted: [] }] }),
+      operation('start', 'configure', change('controller.cfg:controller1')),
+      operation('start', 'licence', licence),
+      operation('start', 'install-plugin', { fileId }),
+      operation('start', 'stop', { aliases: ['datanode1', 'agent2', 'controller3'] }),
+      operation('start', 'stop'),
+      ...['install', 'enable', 'disable', 'remove'].map((each) => operation('start', `services-${each}`)),
+      operation('start', 'launch-commands', { nodes: [{ alias: 'controller1', accepted: [] }] }),
     ] as Asked[],
     /** Actions that only read, change only Deck, name a missing object or fail the port checks. */
     harmless: [
-      operation('begin', 'rebuild-host', { host: 'none' }),
-      operation('begin', 'deploy', { until: 'start' }),
+      operation('start', 'rebuild-host', { host: 'none' }),
+      operation('start', 'deploy', { until: 'start' }),
       operation('dryRun', 'stop'),
-      operation('begin', 'maintenance-enter', { host: 'none' }),
-      operation('begin', 'maintenance-leave', { host: hosts[0] }),
+      operation('start', 'maintenance-enter', { host: 'none' }),
+      operation('start', 'maintenance-leave', { host: hosts[0] }),
       operation('review', 'licence', licence),
       operation('dryRun', 'licence', licence),
-      ['revertAction', { number: 1 }],
-      ['discardAction', { number: 99 }],
-      ['ignoreDriftAction', { items: [{ key: 'cluster.cfg', name: 'maxMemSize' }], ignored: true }],
+      ['reviewRevert', { number: 1 }],
+      ['discardRevision', { number: 99 }],
+      ['ignoreDrift', { items: [{ key: 'cluster.cfg', name: 'maxMemSize' }], ignored: true }],
       [
-        'saveChangeRulesAction',
+        'updateChangeControl',
         { approval: false, lockDirect: true, timeZone: 'UTC', windows: [], exceptions: [] },
       ],
-      ['unlockDirectChangesAction', { reason: null }],
-      ['waiveCheckAction', { check: 'readiness' }],
-      ['revokeWaiverAction', { check: 'readiness' }],
-      ['queryLoginAction', { user: 'eve', password: 'Pw-123456' }],
-      ['queryLogoutAction'],
-      ['setOwnAccountsAction', { on: false }],
-      ['saveBackupSettingsAction', { settings: {} }],
-      operation('begin', 'verify-backup', { ...noBackup, how: 'hashes' }),
-      operation('begin', 'delete-backup', noBackup),
-      operation('begin', 'table-backup', { policyId: 'none' }),
-      operation('begin', 'delete-restore-point', { pointId: 'none' }),
-      operation('begin', 'verify-restore-point', { pointId: 'none' }),
-      operation('begin', 'rehearse', {}),
-      operation('begin', 'test-readers', {}),
-      operation('begin', 'offsite-copy', { pointId: 'none', targetId: 'none' }),
-      operation('begin', 'offsite-fetch', {
+      ['unlockDirectChanges', { reason: null }],
+      ['waiveCheck', { check: 'readiness' }],
+      ['revokeWaiver', { check: 'readiness' }],
+      ['logInToQuery', { user: 'eve', password: 'Pw-123456' }],
+      ['logOutOfQuery'],
+      ['setQueryAccounts', { on: false }],
+      ['updateBackupSchedule'],
+      operation('start', 'verify-backup', { ...noBackup, how: 'hashes' }),
+      operation('start', 'delete-backup', noBackup),
+      operation('start', 'table-backup', { policyId: 'none' }),
+      operation('start', 'delete-restore-point', { pointId: 'none' }),
+      operation('start', 'verify-restore-point', { pointId: 'none' }),
+      operation('start', 'rehearse', {}),
+      operation('start', 'test-readers', {}),
+      operation('start', 'offsite-copy', { pointId: 'none', targetId: 'none' }),
+      operation('start', 'offsite-fetch', {
         sourceClusterId: solo.id,
         copyId: 'none',
         nodeAlias: 'datanode1',
         directory: '/opt/none',
       }),
-      ['saveBackupPolicyAction', { policy }],
-      ['findRestorePointsAction', { nodeAlias: 'datanode1', directory: '/none' }],
-      ['deleteBackupPolicyAction', { policyId: 'none' }],
-      ['pinRestorePointAction', { pointId: 'none', pinned: true }],
-      ...['table-restore', 'restore-drill'].map((kind) => operation('begin', kind, { pointId: 'none' })),
-      operation('begin', 'recover-controller', { from: 'tables' }),
-      ['setUpMoveAction', { targetClusterId: solo.id }],
-      ['compareMoveAction'],
-      ['closeMoveAction'],
-      ['checkHealthAction'],
-      ['closeDirectoriesAction'],
+      ['createBackupPolicy', policy],
+      ['findRestorePoints', { nodeAlias: 'datanode1', directory: '/none' }],
+      ['deleteBackupPolicy', { policyId: 'none' }],
+      ['pinRestorePoint', { pointId: 'none', pinned: true }],
+      ...['table-restore', 'restore-drill'].map((kind) => operation('start', kind, { pointId: 'none' })),
+      operation('start', 'recover-controller', { from: 'tables' }),
+      ['setUpServerMove', { targetClusterId: solo.id }],
+      ['compareServerMove'],
+      ['closeServerMove'],
+      ...['checkHealth', 'checkDrift', 'checkReplicas', 'checkCompatibility'].map((name) => [name]),
+      ['closeDirectories'],
       [
-        'acceptRiskAction',
+        'acceptRisk',
         {
           key: 'none',
           level: 'warning',
@@ -225,37 +229,37 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
           endsAt: new Date(Date.now() + 86_400_000).toISOString(),
         },
       ],
-      ['withdrawRiskAction', { key: 'none' }],
-      ['setWriteProbeAction', { enabled: false }],
-      ['createReportAction'],
-      ['saveReportScheduleAction', { cron: '', timeZone: 'UTC', language: 'en', channelIds: [] }],
-      ['collectBundleAction', { aliases: ['datanode1'], range: { minutes: 60 } }],
-      ['discardBundleAction', { bundleId: 'none' }],
-      ['takeStackTraceAction', { alias: 'datanode1', acceptPause: true }],
-      operation('begin', 'server-move-backup', { targetClusterId: solo.id }),
-      operation('begin', 'server-move-restore', { sourceClusterId: solo.id }),
-      operation('begin', 'rescan'),
-      operation('begin', 'move-finalize'),
-      operation('begin', 'add-volume', { alias: 'datanode1', path: '/tmp/volume' }),
-      operation('begin', 'move-directory', { alias: 'datanode1', to: '/tmp/volume' }),
-      operation('begin', 'move-directory-finalize'),
-      operation('begin', 'declare-lost', { hosts: ['none'] }),
-      operation('begin', 'set-retention', { database: 'dfs://none', days: 30 }),
-      operation('begin', 'extend-partitions', { database: 'dfs://none' }),
-      operation('begin', 'container-repair'),
-      operation('begin', 'destroy-revert'),
-      operation('begin', 'destroy-finalize'),
-      operation('begin', 'drop-partitions', { database: 'dfs://none', before: '2020-01-01' }),
-      operation('begin', 'drop-kept-table', { database: 'dfs://none', table: 't_before_20260101_000000' }),
-      operation('begin', 'restore', { ...noBackup, what: ['metadata'] }),
-      operation('begin', 'revert-plugin', { installRunId: 'none' }),
-      ['dismissLostAction', { node: 'datanode1', always: false }],
-      ['dismissMissingAction', { node: 'datanode1' }],
-      ['expectAgainAction', { node: 'datanode1', topic: 'ticks' }],
+      ['withdrawRisk', { key: 'none' }],
+      ['setWriteProbe', { enabled: false }],
+      ['createHealthReport'],
+      ['setHealthReportSchedule', { cron: '', timeZone: 'UTC', language: 'en', channelIds: [] }],
+      ['collectSupportBundle', { aliases: ['datanode1'], range: { minutes: 60 } }],
+      ['deleteSupportBundle', { bundleId: 'none' }],
+      ['takeStackTrace', { alias: 'datanode1', acceptPause: true }],
+      operation('start', 'server-move-backup', { targetClusterId: solo.id }),
+      operation('start', 'server-move-restore', { sourceClusterId: solo.id }),
+      operation('start', 'rescan'),
+      operation('start', 'move-finalize'),
+      operation('start', 'add-volume', { alias: 'datanode1', path: '/tmp/volume' }),
+      operation('start', 'move-directory', { alias: 'datanode1', to: '/tmp/volume' }),
+      operation('start', 'move-directory-finalize'),
+      operation('start', 'declare-lost', { hosts: ['none'] }),
+      operation('start', 'set-retention', { database: 'dfs://none', days: 30 }),
+      operation('start', 'extend-partitions', { database: 'dfs://none' }),
+      operation('start', 'container-repair'),
+      operation('start', 'destroy-revert'),
+      operation('start', 'destroy-finalize'),
+      operation('start', 'drop-partitions', { database: 'dfs://none', before: '2020-01-01' }),
+      operation('start', 'drop-kept-table', { database: 'dfs://none', table: 't_before_20260101_000000' }),
+      operation('start', 'restore', { ...noBackup, what: ['metadata'] }),
+      operation('start', 'revert-plugin', { installRunId: 'none' }),
+      ['dismissLostSubscriptions', { node: 'datanode1', always: false }],
+      ['dismissMissingWork', { node: 'datanode1' }],
+      ['expectSubscription', { node: 'datanode1', topic: 'ticks' }],
       ['deletePluginFile', { fileId: 'none' }],
       ['storeKeptLicence', { hostId: 'none', dir: solo.installDir, name: 'none' }],
       ...['continue-upgrade', 'upgrade-rollback', 'upgrade-finalize', 'upgrade-end'].map((kind) =>
-        operation('begin', kind, noUpgrade),
+        operation('start', kind, noUpgrade),
       ),
     ] as Asked[],
   };
@@ -273,27 +277,21 @@ test('operations on a stopped cluster never affect a running one with the same h
   await deck.restart();
   await signIn(page);
   const before = await fingerprint();
-  const api = `/api/clusters/${solo.id}`;
-  const actions = serverActions().filter(({ file }) =>
-    /clusters\/(\[clusterId\]\/|operation-|waiver-)/.test(file),
-  );
-  const { documents } = await (await page.request.get(`${api}/config`)).json();
+  const { documents } = await (await page.request.get(`/api/getConfig?clusterId=${solo.id}`)).json();
   const upload = { data: 'module desk', headers: { origin: deck.url } };
   const { id: fileId } = await (
-    await page.request.post(`${api}/plugins/upload?name=desk.dos`, upload)
+    await page.request.post(`/api/uploadPluginFile?clusterId=${solo.id}&name=desk.dos`, upload)
   ).json();
   const { refused, failed, own, harmless } = questions({ ...arranged, documents, fileId } as Known);
 
   /** Calls an action on the stopped cluster and returns the response. */
   const ask = async ([name, input = {}]: Asked): Promise<string> => {
-    const action = actions.find((each) => each.name === name);
-    if (!action) throw new Error(`there is no ${name}`);
-    const consent = name === 'beginOperationAction' && { consent: await consentTo(input) };
-    return act(page.request, deck.url, action, { clusterId: solo.id, ...input, ...consent });
+    const consent = name === 'startOperation' && { consent: await consentTo(input) };
+    return act(page.request, deck.url, name, { clusterId: solo.id, ...input, ...consent });
   };
   /** Returns the confirmations that the operation's review requires. */
   const consentTo = async (asked: object) => {
-    const answer = await ask(['reviewOperationAction', asked]);
+    const answer = await ask(['reviewOperation', asked]);
     // A long text precedes the result without a line break.
     const result = JSON.parse(/\d+:(\{"ok".*)$/m.exec(answer)?.[1] ?? '{}');
     const { findings = [], word } = result.data ?? {};
@@ -305,7 +303,7 @@ test('operations on a stopped cluster never affect a running one with the same h
     const id = /"ok":true,"data":(?:\{"runId":)?"(\w+)"/.exec(answer)?.[1];
     expect(id, `${nameOf(asked)}: ${answer}`).toBeDefined();
     return until(`the run of ${nameOf(asked)} ends`, async () => {
-      const found = await (await page.request.get(`/api/runs/${id}`)).json();
+      const found = await (await page.request.get(`/api/getRun?runId=${id}`)).json();
       return !/^(queued|running|cancelling)$/.test(found.status) && found;
     });
   };
@@ -330,15 +328,19 @@ test('operations on a stopped cluster never affect a running one with the same h
   });
 
   await test.step('a script is rejected instead of running on the other cluster', async () => {
-    const data = { alias: 'datanode1', script: 'undef all' };
-    const answer = await page.request.post(`${api}/shell`, { data, headers: { origin: deck.url } });
+    const data = { clusterId: solo.id, alias: 'datanode1', script: 'undef all' };
+    const answer = await page.request.post('/api/runScript', { data, headers: { origin: deck.url } });
     expect(await answer.json()).toMatchObject({ error: { code: 'DDB-OTHER-NODE' } });
   });
 
   await test.step('the test cases cover every cluster action and operation kind', async () => {
-    const asked = [...refused, ...failed, ...own, ...harmless, operation('begin', 'destroy')];
-    expect([...new Set(asked.map(([name]) => name))].sort()).toEqual(actions.map(({ name }) => name).sort());
-    const begun = (await kindsOf(deck.url)).map((kind) => nameOf(operation('begin', kind)));
+    const asked = [...refused, ...failed, ...own, ...harmless, operation('start', 'destroy')];
+    const known = allRequests().filter((each) => each.method === 'POST' && !each.operation);
+    const tried = asked.map(([name]) => name);
+    expect(tried.filter((name) => !known.some((each) => each.name === name))).toEqual([]);
+    const untried = known.filter(({ name, rule }) => rule.endsWith('on cluster') && !tried.includes(name));
+    expect(untried.filter(({ name }) => !ELSEWHERE.test(name))).toEqual([]);
+    const begun = (await kindsOf(deck.url)).map((kind) => nameOf(operation('start', kind)));
     expect(begun.filter((name) => !asked.map(nameOf).includes(name))).toEqual([]);
   });
 
@@ -381,9 +383,9 @@ test('operations on a stopped cluster never affect a running one with the same h
 
   await test.step('destroying it leaves the other cluster untouched', async () => {
     // Nodes of the failed start may still be exiting.
-    const [, destroy = {}] = operation('begin', 'destroy');
+    const [, destroy = {}] = operation('start', 'destroy');
     await expect.poll(async () => (await consentTo(destroy)).word).toBe('solo');
-    expect(await run(operation('begin', 'destroy'))).toMatchObject({ status: 'succeeded' });
+    expect(await run(operation('start', 'destroy'))).toMatchObject({ status: 'succeeded' });
     expect(await fingerprint()).toEqual(before);
   });
 });

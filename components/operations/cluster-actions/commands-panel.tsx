@@ -3,7 +3,7 @@
 import { RefreshCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { shownError, unanswered, useRequest } from '@/components/form/requests';
+import { shownError, unanswered, useRequest } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

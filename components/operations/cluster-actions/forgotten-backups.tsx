@@ -1,7 +1,7 @@
 'use client';
 
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { shownError, useRequest } from '@/components/form/requests';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';

@@ -86,13 +86,8 @@ export function DownloadForm({ cluster, packages, hosts, credentials, ...forPack
   const submit = (choice: DownloadChoice) => {
     sent.current = choice;
     const { packageId, ...others } = choice;
-    saving.run({
-      clusterId: cluster.id,
-      revision: draft.revision,
-      wizard: true,
-      ...others,
-      ...(packageId && { packageId }),
-    });
+    const base = { clusterId: cluster.id, revision: draft.revision, wizard: true };
+    saving.run({ ...base, ...others, ...(packageId && { packageId }) });
   };
   const badDir = !dirPattern.test(installDir);
   const why = whyNotSave(cluster, draft, badDir || hostIds.length === 0 || (inContainers && !packageId));

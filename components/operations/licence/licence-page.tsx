@@ -2,8 +2,8 @@
 
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
-import { shownError, unanswered, useRequest } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
+import { shownError, unanswered, useRequest } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';

@@ -1,11 +1,4 @@
-import { useRequest } from '@/components/form/requests';
+import { useRequest } from '@/components/form/use-request';
 
 export const usePlugins = (clusterId: string) =>
-  useRequest(
-    'getPlugins',
-    { clusterId },
-    {
-      retry: 0,
-      refetchOnWindowFocus: false,
-    },
-  );
+  useRequest('getPlugins', { clusterId }, { retry: 0, refetchOnWindowFocus: false });

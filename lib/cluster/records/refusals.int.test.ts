@@ -32,7 +32,6 @@ test('a tunnel leads only to a host in Deck’s list', async () => {
 test.each([
   ['ssh', '192.0.2.2', { sudoPassword: 'old' }],
   ['sudo', '192.0.2.3', { password: 'old' }],
-  ['dolphindb', '192.0.2.4', { password: 'old' }],
 ] as const)(
   'a %s password is not sent to a host whose credential has none',
   async (kind, address, secrets) => {

@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { answersFor } from '@/lib/alerts/incidents/answers';
 import { listClusters } from '@/lib/cluster/records/queries';
-import { type ClusterSummary, OfCluster } from '@/lib/cluster/records/schemas';
+import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import type { Access } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { healthIfKnown, recentHealth } from '@/lib/health/health';
@@ -11,7 +11,6 @@ import { observedState } from '@/lib/monitoring/state/observed';
 import { countsAsRunning, liveState } from '@/lib/monitoring/status/live-state';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
-import { launchView } from '@/lib/operations/launch-commands/view';
 import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { conditionOf, isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
@@ -284,12 +283,5 @@ export const clusters = {
     output: pageOf(Node),
     run: async ({ clusterId, ...paging }) =>
       pageList((await currentStatus(clusterId)).nodes, paging, ({ alias }) => alias),
-  }),
-  /** How each controller and agent is started now, and what administrators have decided about it. */
-  getLaunchers: request({
-    method: 'GET',
-    role: 'viewer',
-    input: OfCluster,
-    run: async ({ clusterId }) => ({ nodes: await launchView(clusterId) }),
   }),
 };

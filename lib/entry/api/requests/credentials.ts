@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { versionOf } from '@/lib/core/versions';
 import { credentialChoices, saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
 import { CredentialInput, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
-import { createCredential, deleteCredential, listCredentials } from '@/lib/inventory/hosts/credentials';
+import { deleteCredential, listCredentials } from '@/lib/inventory/hosts/credentials';
 import { replaceCredential } from '@/lib/inventory/hosts/replace-credential';
 import { type SavedCredential, savedCredential } from '@/lib/inventory/hosts/saved';
 import { enterCredential } from '@/lib/inventory/hosts/tried-logins';

@@ -3,10 +3,9 @@ import { z } from 'zod';
 import { allowHostRetry } from '@/lib/cluster/records/rejected-logins';
 import { notVisible } from '@/lib/core/access';
 import { versionOf } from '@/lib/core/versions';
-import { addHosts, deleteHost } from '@/lib/inventory/hosts/add-hosts';
+import { addHosts } from '@/lib/inventory/hosts/add-hosts';
 import { requireUnshared } from '@/lib/inventory/hosts/change-login';
-import { editHost, fixHost } from '@/lib/inventory/hosts/check-hosts';
-import { acceptHostKey } from '@/lib/inventory/hosts/host-key';
+import { editHost } from '@/lib/inventory/hosts/check-hosts';
 import { savedHost, savedHosts } from '@/lib/inventory/hosts/saved';
 import {
   AddHostsInput,

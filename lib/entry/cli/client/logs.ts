@@ -2,7 +2,7 @@ import { deckCommand } from '@/lib/core/commands/deck-command';
 import { formatBytes } from '@/lib/core/format/units';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { Cluster } from '@/lib/entry/api/requests/clusters';
-import type { Entry, Part } from '@/lib/entry/api/routes/logs';
+import type { Entry, Part } from '@/lib/entry/api/requests/logs';
 import { writeCursors } from '@/lib/monitoring/logs/cursors';
 import { type FollowEvents, logKinds, logLevels } from '@/lib/monitoring/logs/types';
 import { UsageError } from '../usage-error';

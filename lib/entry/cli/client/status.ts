@@ -2,7 +2,7 @@ import { destroyStates } from '@/lib/cluster/records/destroyed';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Cluster, Status } from '@/lib/entry/api/requests/clusters';
-import type { Outage } from '@/lib/entry/api/routes/logs';
+import type { Outage } from '@/lib/entry/api/requests/logs';
 import { besideBadge, grouped } from '@/lib/health/groups';
 import { type Level, levels } from '@/lib/health/types';
 import { levelWords, verdictWords } from '@/lib/health/words';

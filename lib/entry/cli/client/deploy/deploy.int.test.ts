@@ -209,11 +209,11 @@ test('a draft that another command changes during the host check is not deployed
   onTestFinished(async () => void (await db().cluster.deleteMany()));
   writeFileSync(join(dir, 'c.yaml'), FILE);
   const context = client({ accept: ['V-PTH-15'] }, 'administrator');
-  const post = context.api.post.bind(context.api);
-  context.api.post = async (path, ...rest) => {
+  const query = context.api.query.bind(context.api);
+  context.api.query = async (path, ...rest) => {
     if (path.endsWith('/pre-check')) await db().backupPolicy.updateMany({ data: { keepDaily: 1 } });
     if (path.includes('/operations/')) throw new Error('the deployment went ahead');
-    return post(path, ...rest);
+    return query(path, ...rest);
   };
   await expect(deploy(join(dir, 'c.yaml'), context)).rejects.toMatchObject(
     seen('CLUSTER-FILE-DIFFERS', /keepDaily: the file has 7/),
