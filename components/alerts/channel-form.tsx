@@ -8,7 +8,7 @@ import { useSave } from '@/components/form/use-save';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { ChannelRow } from '@/lib/alerts/channels/channel-schemas';
-import { savedChannel } from '@/lib/alerts/saved';
+import { savedChannel } from '@/lib/alerts/channels/saved';
 import { severities } from '@/lib/alerts/severity';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';

@@ -9,7 +9,7 @@ import { CheckboxField, NamedOptions, SelectField, TextField } from '@/component
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import type { LogPattern, PatternInput } from '@/lib/alerts/observe/logs/log-patterns';
-import { savedPattern } from '@/lib/alerts/saved';
+import { savedPattern } from '@/lib/alerts/observe/logs/saved';
 import { severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';

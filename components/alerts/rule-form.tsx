@@ -6,7 +6,7 @@ import { useSave } from '@/components/form/use-save';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { Rule } from '@/lib/alerts/checks/list';
-import { savedRule } from '@/lib/alerts/saved';
+import { savedRule } from '@/lib/alerts/rules/saved';
 import { type Severity, severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';

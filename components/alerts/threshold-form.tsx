@@ -6,8 +6,8 @@ import { useSave } from '@/components/form/use-save';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import type { Limit } from '@/lib/alerts/checks/check';
 import type { Rule } from '@/lib/alerts/checks/list';
+import { savedThreshold } from '@/lib/alerts/rules/saved';
 import type { ThresholdRow } from '@/lib/alerts/rules/thresholds';
-import { savedThreshold } from '@/lib/alerts/saved';
 import { useT } from '@/lib/core/i18n/client';
 import { useRules } from './rule-texts';
 

@@ -5,15 +5,16 @@ import { differences } from '@/lib/core/differences';
 import { useT } from '@/lib/core/i18n/client';
 import { Button } from './button';
 import { Differences } from './differences';
-import type { ShownError } from './error-notice';
+
+/** The value that a form has read, and the current one. After `accept`, its next save replaces that. */
+export interface Outdated {
+  before: unknown;
+  after: unknown;
+  accept(): void;
+}
 
 /** What has changed since a form was opened. Inside a form, the button submits it, with its input as it is now. */
-export function Conflict({
-  before,
-  after,
-  accept,
-  retry,
-}: NonNullable<ShownError['conflict']> & Pick<ShownError, 'retry'>): ReactNode {
+export function Conflict({ before, after, accept, retry }: Outdated & { retry?(): void }): ReactNode {
   const t = useT();
   const overwrite = ({ currentTarget }: MouseEvent<HTMLButtonElement>): void => {
     accept();

@@ -5,6 +5,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Remedy, Text } from '@/lib/core/text';
 import { onUnavailable, unavailableReason } from '@/lib/core/unavailable';
 import { CodeLink } from './code-link';
+import type { Outdated } from './conflict';
 import { lazily } from './lazily';
 import { Notice } from './notice';
 
@@ -19,8 +20,7 @@ export interface ShownError {
   seen?: string;
   /** What is wrong with each input, by its path in the request. */
   fields?: Record<string, Text>;
-  /** A save was outdated: the value that the form read, and the current one, which the next save replaces once accepted. */
-  conflict?: { before: unknown; after: unknown; accept(): void };
+  conflict?: Outdated;
   /** Sends the same request again. */
   retry?(): void;
 }

@@ -8,7 +8,6 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { seal } from '@/lib/platform/secrets/seal';
 import { retryNow } from '../delivery/queue';
-import { savedChannel } from '../saved';
 import { canMention, mentionHelp } from '../transports/mentions';
 import { channelHealth, testsKey } from './channel-health';
 import {
@@ -20,6 +19,7 @@ import {
 } from './channel-schemas';
 import { type ChannelSecrets, openSecrets, sealContext } from './channel-secrets';
 import { holdChannels } from './held-channels';
+import { savedChannel } from './saved';
 
 /** An omitted secret is kept. An empty one is removed. */
 function secretsOf(input: ChannelInput, before: ChannelSecrets): ChannelSecrets {

@@ -8,8 +8,8 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { type AlertKind, alertKinds, checks, type Rule, standardRule } from '../checks/list';
-import { savedRule } from '../saved';
 import { severities } from '../severity';
+import { savedRule } from './saved';
 
 const seconds = z.number().int().min(0).max(86_400);
 

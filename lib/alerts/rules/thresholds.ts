@@ -4,8 +4,8 @@ import { type Access, notVisible, visibleClusters } from '@/lib/core/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type AlertKind, alertKinds } from '../checks/list';
-import { savedThreshold } from '../saved';
 import { checkLimit } from './rules';
+import { savedThreshold } from './saved';
 
 export const ThresholdInput = z.object({
   clusterId: z.string().max(60),

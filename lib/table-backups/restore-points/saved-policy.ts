@@ -1,10 +1,8 @@
-import type { PolicyFields } from './policy-store';
-
 const allDatabases = { en: 'all databases', zh: '全部数据库' };
 
 /** Returns a policy as people read it, for its version, a conflict and the audit log. */
-export function savedPolicy(
-  { offsiteTargetId, ...fields }: PolicyFields,
+export function savedPolicy<P extends { offsiteTargetId: string; selection: unknown[] }>(
+  { offsiteTargetId, ...fields }: P,
   targets: { id: string; name: string }[],
 ) {
   return {

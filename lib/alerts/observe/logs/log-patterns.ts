@@ -1,6 +1,5 @@
 import 'server-only';
 import { z } from 'zod';
-import { savedPattern } from '@/lib/alerts/saved';
 import { type Severity, severities } from '@/lib/alerts/severity';
 import { DisplayName } from '@/lib/core/display-name';
 import { AppError } from '@/lib/core/errors';
@@ -11,6 +10,7 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { matchingLines } from './log-match';
+import { savedPattern } from './saved';
 
 const MAX_COUNT = 100;
 

@@ -8,9 +8,10 @@ import {
   patternById,
   savePattern,
 } from '@/lib/alerts/observe/logs/log-patterns';
+import { savedPattern } from '@/lib/alerts/observe/logs/saved';
 import { listRules, RuleInput, type RuleRow, resetRule, ruleOf, saveRule } from '@/lib/alerts/rules/rules';
+import { savedRule, savedThreshold } from '@/lib/alerts/rules/saved';
 import { listThresholds, saveThreshold, ThresholdInput } from '@/lib/alerts/rules/thresholds';
-import { savedPattern, savedRule, savedThreshold } from '@/lib/alerts/saved';
 import { can } from '@/lib/core/access';
 import { versionOf } from '@/lib/core/versions';
 import type { Actor } from '@/lib/platform/audit/write';

@@ -1,0 +1,7 @@
+type Settings = Record<'name' | 'text' | 'isRegex' | 'severity' | 'enabled' | 'nodes', unknown>;
+
+/** Returns what a pattern's form saves: the value behind a version, a conflict and an audit entry. */
+export function savedPattern(pattern: Settings & { clusterName?: string }): Settings & { cluster: unknown } {
+  const { name, text, isRegex, severity, enabled, clusterName, nodes } = pattern;
+  return { name, text, isRegex, severity, enabled, cluster: clusterName ?? { en: 'all', zh: '全部' }, nodes };
+}
