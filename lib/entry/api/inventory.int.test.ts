@@ -26,7 +26,8 @@ test('the audit entry of a credential names the secrets that changed, without th
 });
 
 test('a rejected credential is deleted with its last host for a person, and stays for a script', async () => {
-  const [scripted, typed] = [await addHost('127.0.2.1'), await addHost('127.0.2.2')];
+  const scripted = await addHost('127.0.2.1');
+  const typed = await addHost('127.0.2.2');
   const lastError = { code: 'SSH-AUTH', text: { en: 'Rejected.', zh: '被拒绝。' } };
   await db().host.updateMany({ where: { id: { in: [scripted.hostId, typed.hostId] } }, data: { lastError } });
   await post(`/hosts/${scripted.hostId}/delete`);
