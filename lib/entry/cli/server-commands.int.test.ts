@@ -78,9 +78,12 @@ describe('backup and restore', () => {
     expect(deck('restore b.zip --data data --force')).toEqual(ends(1, 'another Deck'));
     expect(deck('rotate-key --data data')).toEqual(ends(1, 'another Deck'));
 
-    expect(deck('restore b.zip')).toEqual(ends(0, 'Restored'));
+    expect(deck('restore b.zip --note CHG-6')).toEqual(ends(0, 'Restored'));
     const other = `${work}/.local/share/dolphindb-deck`;
     expect(query(other, 'SELECT DISTINCT name FROM User')).toEqual([{ name: 'committed' }]);
+    expect(
+      query(other, "SELECT details ->> 'note' AS note FROM AuditEntry WHERE action = 'deck.restore'"),
+    ).toEqual([{ note: 'CHG-6' }]);
     expect([keyOf(other), readFileSync(`${other}/${upload}`, 'utf8')]).toEqual([keyOf(data), 'package']);
   });
 
