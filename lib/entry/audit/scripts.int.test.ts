@@ -69,3 +69,20 @@ test('a user of one cluster finds neither the names of channels nor other cluste
   } while (await indexNextRange());
   expect(JSON.stringify(await auditPage({}, limited))).not.toContain('-desk');
 });
+
+test('the text of an error is for its user and for users of all clusters', async () => {
+  const details = {
+    code: 'PORT-TAKEN',
+    reason: { en: 'Cluster elsewhere uses it.', zh: '集群 elsewhere 正在使用。' },
+  };
+  await db().auditEntry.create({
+    data: { ...entry, userId: 'anna', action: 'run.create', outcome: 'refused', details },
+  });
+  const limited: Access = { clusters: { c1: 'administrator' } };
+  const found = async (text: string, access: Access, userId: string): Promise<unknown[]> =>
+    (await auditPage({ text }, access, { userId })).rows.map((row) => row.details);
+  expect(await found('elsewhere', limited, 'anna')).toEqual([details]);
+  expect(await found('elsewhere', { deck: 'viewer', clusters: {} }, 'vera')).toEqual([details]);
+  expect(await found('elsewhere', limited, 'ada')).toEqual([]);
+  expect(await found('PORT-TAKEN', limited, 'ada')).toEqual([{ code: 'PORT-TAKEN' }]);
+});

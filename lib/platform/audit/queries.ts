@@ -53,15 +53,22 @@ export function visibleEntries(access: Access): { objectType?: string; objectId?
 }
 
 function hiddenDetails(entry: AuditEntry, access: Access, userId: string | undefined): string[] {
-  if (entry.action === 'health-report.schedule') return can(access, 'viewer') ? [] : ['channels'];
-  if (can(access, 'administrator', entry.objectType === 'cluster' ? entry.objectId : null)) return [];
+  const isOwn = userId !== undefined && entry.userId === userId;
+  const hidden: string[] = [];
+  if (!can(access, 'viewer')) {
+    if (entry.action === 'health-report.schedule') hidden.push('channels');
+    // An error was written for the entry's user, and may name another cluster.
+    if (!isOwn && (entry.details as { code?: unknown }).code) hidden.push('reason');
+  }
   // `query` is a script that the entry's user stopped, so it is another user's.
-  return userId && entry.userId === userId ? ['query'] : ['query', 'script'];
+  if (!can(access, 'administrator', entry.objectType === 'cluster' ? entry.objectId : null))
+    hidden.push('query', ...(isOwn ? [] : ['script']));
+  return hidden;
 }
 
 /**
- * Returns what a user may see of an entry. A script's text is for its author and the cluster's administrators, and the
- * names of alert channels are for users of all clusters.
+ * Returns what a user may see of an entry. A script's text is for its author and the cluster's administrators. The
+ * names of alert channels and the texts of other users' errors are for users of all clusters.
  */
 export function visiblePart(entry: AuditEntry, access: Access, userId: string | undefined): AuditEntry {
   if (!entry.details) return entry;
