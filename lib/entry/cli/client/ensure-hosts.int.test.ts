@@ -165,6 +165,7 @@ test('an operator’s login is not compared with a shared credential, which only
   await api.post(`/credentials/${id}`, { ...body, username: 'dba' });
   expect(await api.list('/credentials')).toContainEqual({
     id,
+    version: expect.any(String),
     name: 'shared',
     username: 'dba',
     kind: 'password',
