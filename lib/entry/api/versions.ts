@@ -30,7 +30,7 @@ export function saveIfCurrent(
   save: () => Promise<unknown>,
 ): Promise<{ result: unknown; saved?: unknown }> {
   if (version === undefined && !actor.token)
-    invalidField(['version'], { en: 'Reload the page, and save again.', zh: '请刷新页面后重新保存。' });
+    invalidField(['version'], { en: 'Give the version that you read.', zh: '请提供您读取到的版本。' });
   const read = async (): Promise<unknown> => (await request.replaces?.(input, actor)) ?? null;
   const object = [request.audit, ...pathFields(request).map((field) => input[field])].join(' ');
   // Otherwise two saves of one version would both pass.
