@@ -7,7 +7,8 @@ import { hostOf, isFromDeck, isFromDeckUrl } from './own-origin.mjs';
 /** @typedef {{ deckUrl: string, behindProxy?: boolean }} Options */
 
 const WHOLE_MS = 60_000;
-const UPLOAD = /^\/api\/(v1\/)?(packages|clusters\/[^/]+\/plugin(s|-files))\/upload/;
+/** The addresses of the requests that take a file, in the console and the API. */
+export const UPLOAD = /^\/api\/(upload\w+|v1\/[^?]+\/upload)(\?|$)/;
 const WARN_AGAIN_MS = 3_600_000;
 
 /**

@@ -78,7 +78,7 @@ test('an incomplete request is closed, whether or not a response was sent', asyn
   }, 50);
   expect(await halfSent(port, '/refused')).toContain('401');
   expect(await halfSent(port, '/sign-in')).toBe('');
-  expect(await halfSent(port, '/api/packages/upload?name=x')).toBe('');
+  expect(await halfSent(port, '/api/uploadPackage?name=x')).toBe('');
 });
 
 test('each response has a fresh CSP script nonce, which is passed to Next in the request headers', async () => {

@@ -20,7 +20,7 @@ export function useSave<N extends SaveName>(
   return async (input) => {
     const before = seen.current;
     const result = await requestAction(name, { ...(input as object), version: versionOf(before) });
-    if (result.ok && result.saved !== undefined) seen.current = result.saved;
+    if (result.saved !== undefined) seen.current = result.saved;
     if (result.ok || !result.error.current) return result as ActionResult<ResultOf<N>>;
     const after = result.error.current.value;
     const accept = (): void => {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ruleOf } from '@/lib/testing/access/rules';
+import { UPLOAD } from '@/server/front.mjs';
 import { allRequests } from './requests';
 import { operationRoutes } from './requests/operations';
 
@@ -47,4 +48,10 @@ test('tokens cannot do what only a person may', () => {
     ...['confirmKey', 'confirmHeld'],
   ];
   expect(closed.filter((name) => allRequests.get(name).path !== undefined)).toEqual([]);
+});
+
+test('the server lets exactly the uploads take longer than a minute, at both of their addresses', () => {
+  for (const [name, { path, upload = false }] of allRequests)
+    for (const address of [`/api/${name}`, ...(path ? [`/api/v1${path}`] : [])])
+      expect(UPLOAD.test(`${address}?name=a.zip`), address).toBe(upload);
 });

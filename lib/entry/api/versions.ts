@@ -32,13 +32,19 @@ export function saveIfCurrent(
   if (version === undefined && !actor.token)
     invalidField(['version'], { en: 'Give the version that you read.', zh: '请提供您读取到的版本。' });
   const read = async (): Promise<unknown> => (await request.replaces?.(input, actor)) ?? null;
-  const object = [request.audit, ...pathFields(request).map((field) => input[field])].join(' ');
+  const object = [request.audit?.split('.')[0], ...pathFields(request).map((field) => input[field])].join(
+    ' ',
+  );
   // Otherwise two saves of one version would both pass.
   return singleton('saves', keyedMutex)(object, async () => {
     const current = version === undefined ? undefined : await read();
     if (current !== undefined && versionOf(current) !== version) throw outdated(current);
-    const result = await save();
-    // The save has succeeded, whatever this read says. Without it, the form's next save shows the difference.
-    return { result, saved: actor.token ? undefined : await read().catch(() => undefined) };
+    // The form's next save replaces what this one leaves, even if it fails halfway. Unread, that shows as a difference.
+    const left = async (): Promise<unknown> => (actor.token ? undefined : read().catch(() => undefined));
+    try {
+      return { result: await save(), saved: await left() };
+    } catch (error) {
+      throw Object.assign(error as Error, { saved: await left() });
+    }
   });
 }
