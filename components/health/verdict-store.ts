@@ -1,5 +1,5 @@
 // All health badges of a page share one request. React Query would add too much to every page's JavaScript.
-import { fetchJson } from '@/lib/core/http/fetch-json';
+import { read } from '@/components/form/requests';
 import type { HealthSummary } from '@/lib/health/types';
 
 const EVERY_MS = 10_000;
@@ -9,15 +9,13 @@ const watchers = new Map<(summary: HealthSummary | undefined) => void, string>()
 let timer: ReturnType<typeof setTimeout> | undefined;
 let round = 0;
 
-async function read(): Promise<void> {
+async function refresh(): Promise<void> {
   const ids = new Set(watchers.values());
   if (ids.size === 0) return;
   const own = ++round;
-  const address = `/api/listVerdicts${ids.size === 1 ? `?only=${[...ids]}` : ''}`;
+  const only = ids.size === 1 ? [...ids][0] : undefined;
   // Without an answer, the last verdict is no longer known to be true.
-  const all = await fetchJson<HealthSummary[]>(address, { signal: AbortSignal.timeout(30_000) }).catch(
-    () => undefined,
-  );
+  const all = await read('listVerdicts', { only }, AbortSignal.timeout(30_000)).catch(() => undefined);
   if (own !== round) return;
   for (const [show, id] of watchers) show(all?.find(({ clusterId }) => clusterId === id));
   const isMissing = all && [...watchers.values()].some((id) => !all.some((each) => each.clusterId === id));
@@ -26,7 +24,7 @@ async function read(): Promise<void> {
 
 function readIn(ms: number): void {
   clearTimeout(timer);
-  timer = setTimeout(read, ms);
+  timer = setTimeout(refresh, ms);
 }
 
 /** Reports a cluster's verdict soon and then regularly, until the returned function is called. */

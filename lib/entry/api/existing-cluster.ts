@@ -3,10 +3,9 @@ import { noSuchCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';
 
-/** Returns the id, or throws NOT-FOUND. A wrong id must not look like a cluster with empty lists. */
-export async function existingCluster({ clusterId }: { clusterId: string }): Promise<string> {
+/** Throws NOT-FOUND. A wrong id must not look like a cluster with empty lists. */
+export async function requireCluster(clusterId: string): Promise<void> {
   if ((await db().cluster.count({ where: { id: clusterId } })) === 0) throw noSuchCluster();
-  return clusterId;
 }
 
 /** Throws NOT-FOUND and STATUS-DRAFT. */

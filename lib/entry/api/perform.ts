@@ -6,7 +6,7 @@ import { authorize, requireAnywhere } from '@/lib/identity/auth/scope';
 import type { SessionUser } from '@/lib/identity/auth/session';
 import { whileSignedIn } from '@/lib/identity/auth/streams';
 import type { Actor } from '@/lib/platform/audit/write';
-import { existingCluster } from './existing-cluster';
+import { requireCluster } from './existing-cluster';
 import type { Once } from './idempotency';
 import { auditRefusal } from './refusals';
 import { type AnyRequest, type Caller, extrasOf } from './request';
@@ -70,8 +70,7 @@ export async function perform(request: AnyRequest, arrival: Arrival): Promise<Pe
     else requireAnywhere(access, request.role);
     Object.assign(params, await idsOf(params, params.clusterId));
     // A repeated start gets its first result even if the cluster is gone.
-    if (isByPath && params.clusterId && !request.starts)
-      await existingCluster({ clusterId: params.clusterId });
+    if (isByPath && params.clusterId && !request.starts) await requireCluster(params.clusterId);
     if (isByPath) await checkLock(params);
     const input = { ...params, ...(await arrival.parse(request.input ?? Nothing, fields, params)) };
     if (!isByPath) {

@@ -7,7 +7,6 @@ import { logPage } from '@/lib/monitoring/logs/page';
 import { DownloadQuery, FollowQuery, PageQuery } from '@/lib/monitoring/logs/request';
 import { logLevels } from '@/lib/monitoring/logs/types';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
-import { existingCluster } from '../existing-cluster';
 import { request } from '../request';
 import { Problem, Text, Time } from '../schemas';
 
@@ -102,7 +101,7 @@ export const logs = {
     description: 'Nodes on unreachable hosts are left out.',
     output: z.object({ outages: z.array(Outage) }),
     async run(params) {
-      const found = await outagesOf(await existingCluster(params));
+      const found = await outagesOf(params.clusterId);
       return {
         outages: found.map(({ at, ...rest }) => ({
           ...rest,
