@@ -48,7 +48,7 @@ export async function readPermissions(
 ): Promise<HostPermissions> {
   const [{ hostId, address: host }] = nodes;
   const command = byInstallation(nodes)
-    .map((own) => openCommand(own, documents))
+    .map((own) => `(${openCommand(own, documents)})`)
     .join('\n');
   const options = { timeoutMs: CHECK_MS, signal, label: 'read permissions' };
   const connection = await sharedConnection(hostId, { timeoutMs: CHECK_MS });
