@@ -49,7 +49,7 @@ export async function RequestFacts({ request }: { request: RequestView }) {
   // A setting's changes show the same values.
   const options = (review.changes ? [] : review.parameters)
     .filter(([name, value]) => name !== 'note' || value !== request.note)
-    .map(([name, value]) => [t(detailWords(name)), valueWords(parsed(value), locale)])
+    .map(([name, value]) => [t(detailWords(name)), valueWords(parsed(value), locale, name)])
     .filter(([, value]) => value !== '')
     .map((pair) => pair.join(t({ en: ': ', zh: '：' })));
   const closer =

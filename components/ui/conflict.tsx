@@ -1,7 +1,7 @@
 'use client';
 
-import type { MouseEvent, ReactNode } from 'react';
-import { differences } from '@/lib/core/differences';
+import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type Difference, differences, isSecretMark } from '@/lib/core/differences';
 import { useT } from '@/lib/core/i18n/client';
 import { Button } from './button';
 import { Differences } from './differences';
@@ -13,23 +13,43 @@ export interface Outdated {
   accept(): void;
 }
 
+const secretChanged = {
+  before: { en: 'not shown', zh: '不显示' },
+  after: { en: 'changed', zh: '已更改' },
+};
+
+const inWords = (change: Difference): Difference =>
+  isSecretMark(change) ? { ...change, ...secretChanged } : change;
+
 /** What has changed since a form was opened. Inside a form, the button submits it, with its input as it is now. */
 export function Conflict({ before, after, accept, retry }: Outdated & { retry?(): void }): ReactNode {
   const t = useT();
+  const own = useRef<HTMLDivElement>(null);
+  // This part loads after the message around it, which then grows.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every refusal brings a new `accept`
+  useEffect(() => {
+    own.current?.closest('[role=alert], [role=status]')?.scrollIntoView({ block: 'nearest' });
+  }, [accept]);
   const overwrite = ({ currentTarget }: MouseEvent<HTMLButtonElement>): void => {
     accept();
     if (currentTarget.form) currentTarget.form.requestSubmit();
     else retry?.();
   };
   return (
-    <div className="mt-2 space-y-2">
+    <div ref={own} className="mt-2 space-y-2">
       <Differences
-        changes={differences(before, after)}
+        changes={differences(before, after).map(inWords)}
         heads={[
           { en: 'When you opened it', zh: '打开时' },
           { en: 'Now', zh: '当前' },
         ]}
       />
+      <p>
+        {t({
+          en: 'Overwriting saves the whole form. This can undo the changes above, even in fields that you did not edit.',
+          zh: '覆盖会保存整个表单，因此可能撤销上述修改，即使您没有编辑过这些字段。',
+        })}
+      </p>
       <div className="flex flex-wrap gap-2">
         <Button onClick={overwrite}>{t({ en: 'Overwrite with my input', zh: '用我的输入覆盖' })}</Button>
         <Button onClick={() => location.reload()}>

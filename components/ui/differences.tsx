@@ -22,10 +22,10 @@ export function Differences({
 }): ReactNode {
   const t = useT();
   const locale = useLocale();
-  const shown = (value: unknown): ReactNode =>
+  const shown = (value: unknown, field: string[]): ReactNode =>
     [value]
       .flat()
-      .map((each) => valueWords(each, locale))
+      .map((each) => valueWords(each, locale, field.at(-1)))
       .filter(Boolean)
       .join('\n') || t({ en: 'none', zh: '无' });
   return (
@@ -43,8 +43,8 @@ export function Differences({
         {changes.map(({ field, before, after }) => (
           <tr key={field.join('\n')} className="border-line border-t">
             <td className={cell}>{pathWords(field, locale)}</td>
-            <td className={cell}>{shown(before)}</td>
-            <td className={cell}>{shown(after)}</td>
+            <td className={cell}>{shown(before, field)}</td>
+            <td className={cell}>{shown(after, field)}</td>
           </tr>
         ))}
       </tbody>

@@ -6,6 +6,9 @@ export interface Difference {
   after: unknown;
 }
 
+/** In the value that a save replaces, `secretMark` stands for the secrets. It means something only by differing. */
+export const isSecretMark = ({ field }: Difference): boolean => field[0] === 'secretMark';
+
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 

@@ -8,7 +8,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import { knownRight } from '@/lib/workspace/accounts/rights';
+import { grantedAs, knownRight } from '@/lib/workspace/accounts/rights';
 import { savedRights } from '@/lib/workspace/accounts/saved';
 import type { AccountRight, ClusterAccounts } from '@/lib/workspace/accounts/types';
 import { AddRight, type AddRightProps } from './add-right';
@@ -25,10 +25,7 @@ export function Verdict({ allowed }: { allowed: boolean }) {
 function RightLine({ allowed, right, object }: { allowed: boolean; right: string; object: string }) {
   return (
     <span className="wrap-anywhere">
-      <Verdict allowed={allowed} />{' '}
-      <span className="font-mono text-[12px]">
-        {right} {object}
-      </span>
+      <Verdict allowed={allowed} /> <span className="font-mono text-[12px]">{grantedAs(right, object)}</span>
     </span>
   );
 }
@@ -84,7 +81,7 @@ export function ChangeRights({ rights, schemas, ...props }: Props) {
           {lines.map((line) => {
             const right = knownRight(line.right);
             const schema = schemas?.find(({ database }) => database === line.object);
-            const what = `${line.right} ${line.object}`.trim();
+            const what = grantedAs(line.right, line.object);
             return (
               <li key={`${what} ${line.allowed}`} className="flex items-center justify-between gap-2 py-1">
                 <span>

@@ -120,6 +120,8 @@ export type ChannelSettings = {
   routing: Routing;
   /** The names of `routing.clusters`. */
   clusterNames: string[] | null;
+  /** Changes when a secret is replaced. */
+  secretMark: string;
 } & (
   | { kind: 'webhook'; config: WebhookConfig }
   | { kind: 'email'; config: EmailConfig; hasPassword: boolean }

@@ -1,11 +1,13 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { differences } from '@/lib/core/differences';
 import { AppError } from '@/lib/core/errors';
 import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
+import { secretMark } from '@/lib/platform/secrets/cipher';
 import { seal } from '@/lib/platform/secrets/seal';
 import { retryNow } from '../delivery/queue';
 import { canMention, mentionHelp } from '../transports/mentions';
@@ -87,6 +89,7 @@ async function settingsOf(row: AlertChannel, client: Tx = db()): Promise<Channel
     language,
     routing,
     clusterNames: routing.clusters?.map(nameOf) ?? null,
+    secretMark: secretMark(row.secretSealed),
   };
   return row.kind === 'email'
     ? {
@@ -109,7 +112,11 @@ function columns(id: string, input: ChannelInput, before: ChannelSecrets) {
   const secrets = secretsOf(input, before);
   const config = configOf(input, secrets);
   const isEmpty = Object.keys(secrets).length === 0;
-  const secretSealed = isEmpty ? null : seal(JSON.stringify(secrets), sealContext(id));
+  // Kept secrets are not sealed again, which would show as a change.
+  const sealed = isDeepStrictEqual(secrets, before)
+    ? undefined
+    : seal(JSON.stringify(secrets), sealContext(id));
+  const secretSealed = isEmpty ? null : sealed;
   return { name, kind, enabled, severity, language, config, secretSealed, routing: checkedRouting(input) };
 }
 

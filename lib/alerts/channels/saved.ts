@@ -4,7 +4,7 @@ const all = { en: 'all', zh: '全部' };
 
 /** Returns what a channel's form saves, without secrets: the value behind a version, a conflict and an audit entry. */
 export function savedChannel(channel: ChannelSettings) {
-  const { name, kind, enabled, severity, language, config, routing, clusterNames } = channel;
+  const { name, kind, enabled, severity, language, config, routing, clusterNames, secretMark } = channel;
   return {
     name,
     kind,
@@ -16,5 +16,6 @@ export function savedChannel(channel: ChannelSettings) {
     ...routing,
     clusters: clusterNames ?? all,
     rules: routing.rules ?? all,
+    secretMark,
   };
 }

@@ -17,8 +17,8 @@ const outdated = (value: unknown): AppError =>
     en: 'This was changed after you read it, so Deck saved nothing.',
     zh: '该内容在您读取之后已被修改，因此 Deck 未保存任何内容。',
     remedy: {
-      en: 'Compare your input with the current values before you save again.',
-      zh: '请先将您的输入与当前值对比，再重新保存。',
+      en: 'Compare your input with the current values, then decide whether to overwrite them.',
+      zh: '请将您的输入与当前值对比，再决定是否覆盖。',
     },
     current: { version: versionOf(value), value },
   });

@@ -103,12 +103,13 @@ async function describe(mappings: Mapping[]): Promise<string[]> {
 
 /** Returns what a save replaces, as a conflict and the audit log show it. */
 export async function savedProvider(
-  view: Pick<ProviderView<Config>, 'enabled' | 'config'> | undefined,
+  view: (Pick<ProviderView<Config>, 'enabled' | 'config'> & { secretMark?: string }) | undefined,
 ): Promise<object | null> {
   if (!view) return null;
   // Deck fills in `groupIds` by itself.
   const { groupIds: _, ca, mappings, ...rest } = view.config as Config & { groupIds?: unknown };
-  return { enabled: view.enabled, ...rest, ca: ca && digestOf([ca]), mappings: await describe(mappings) };
+  const { enabled, secretMark } = view;
+  return { enabled, ...rest, ca: ca && digestOf([ca]), mappings: await describe(mappings), secretMark };
 }
 
 /** Saves a provider and applies it to its users. If users would lose access, it returns their names instead, until the input is `confirmed`. */
@@ -128,10 +129,12 @@ export function saveProvider<Id extends ProviderId>(
       .filter((result) => 'lost' in result || !accessFor(id, config.mappings, result.groups))
       .map(({ user }) => user.name);
     if (losing.length > 0 && !input.confirmed) return { losing: losing.sort() };
+    // A kept secret is not sealed again, which would show as a change.
+    const sealed = input.secret ? encryptFor('provider', id, input.secret) : undefined;
     const data = {
       enabled,
       config: config as Config,
-      secretSealed: settings.secret ? encryptFor('provider', id, settings.secret) : null,
+      secretSealed: settings.secret ? sealed : null,
       checkedAt: null,
       checkError: Prisma.DbNull,
     };

@@ -2,6 +2,7 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import type { PublicError } from '@/lib/core/http/http';
 import { db } from '@/lib/platform/db/client';
+import { secretMark } from '@/lib/platform/secrets/cipher';
 import type { Configs, ProviderId, ProviderInput, WithSecret } from './schemas';
 import { decryptFor } from './secrets';
 
@@ -15,6 +16,8 @@ export interface ProviderView<Config> {
   enabled: boolean;
   config: Config;
   hasSecret: boolean;
+  /** Changes when a secret is replaced. */
+  secretMark: string;
   checkedAt?: string;
   checkError?: PublicError;
 }
@@ -28,6 +31,7 @@ export async function providerView<Id extends ProviderId>(
     enabled: row.enabled,
     config: row.config as unknown as Configs[Id],
     hasSecret: row.secretSealed !== null,
+    secretMark: secretMark(row.secretSealed),
     checkedAt: row.checkedAt?.toISOString(),
     checkError: (row.checkError as PublicError | null) ?? undefined,
   };

@@ -79,6 +79,8 @@ export interface CredentialRow {
   addresses: string;
   /** Name of the operator who entered this credential for their own hosts. */
   owner?: string;
+  /** Changes when a secret is replaced. */
+  secretMark: string;
 }
 
 /** A credential that can be selected for hosts. */

@@ -5,6 +5,8 @@ import { differences } from '@/lib/core/differences';
 import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
+import type { Credential } from '@/lib/platform/db/generated/client';
+import { secretMark } from '@/lib/platform/secrets/cipher';
 import { seal } from '@/lib/platform/secrets/seal';
 import { keyDigest, usableKey } from '@/lib/protocols/ssh/private-key';
 import { hostLoginChanged } from './check-hosts';
@@ -145,6 +147,9 @@ export async function deleteCredential(id: string, actor: Actor): Promise<void> 
   });
 }
 
+export const markOfCredential = (row: Credential): string =>
+  secretMark(row.passwordSealed, row.privateKeySealed, row.passphraseSealed, row.sudoPasswordSealed);
+
 /** Returns all credentials without their secrets. */
 export async function listCredentials(): Promise<CredentialRow[]> {
   const rows = await db().credential.findMany({
@@ -155,7 +160,8 @@ export async function listCredentials(): Promise<CredentialRow[]> {
     where: { id: { in: rows.flatMap(({ ownerId }) => ownerId ?? []) } },
     select: { id: true, name: true, username: true },
   });
-  return rows.map(({ id, name, username, kind, sudo, workAs, addresses, ownerId, _count }) => {
+  return rows.map((row) => {
+    const { id, name, username, kind, sudo, workAs, addresses, ownerId, _count } = row;
     const owner = owners.find((user) => user.id === ownerId);
     return {
       id,
@@ -165,6 +171,7 @@ export async function listCredentials(): Promise<CredentialRow[]> {
       sudo,
       addresses,
       hosts: _count.hosts,
+      secretMark: markOfCredential(row),
       ...(workAs && { workAs }),
       ...(owner && { owner: owner.username ?? owner.name }),
     };

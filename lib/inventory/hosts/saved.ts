@@ -18,6 +18,7 @@ export const savedHosts = (hosts: HostRow[]): Record<string, SavedHost> =>
 export interface SavedCredential
   extends Pick<CredentialRow, 'name' | 'username' | 'kind' | 'sudo' | 'addresses'> {
   workAs?: string | null;
+  secretMark?: string;
 }
 
 export function savedCredential({
@@ -27,6 +28,7 @@ export function savedCredential({
   sudo,
   workAs = null,
   addresses,
+  secretMark,
 }: SavedCredential): SavedCredential {
-  return { name, username, kind, sudo, workAs, addresses };
+  return { name, username, kind, sudo, workAs, addresses, secretMark };
 }

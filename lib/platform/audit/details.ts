@@ -1,6 +1,9 @@
 import { type Locale, pick, type Text } from '@/lib/core/text';
+import { optionWords } from './option-words';
+import { choiceWords } from './value-words';
 
 const words: Record<string, Text> = {
+  ...optionWords,
   accepted: { en: 'Accepted findings', zh: '已接受的检查结果' },
   accessKey: { en: 'Access key', zh: 'Access Key' },
   account: { en: 'Account', zh: '账户' },
@@ -35,6 +38,7 @@ const words: Record<string, Text> = {
   cluster: { en: 'Cluster', zh: '集群' },
   clusters: { en: 'Clusters', zh: '集群' },
   code: { en: 'Error', zh: '错误' },
+  comment: { en: 'Comment', zh: '意见' },
   config: { en: 'Settings', zh: '设置' },
   configuration: { en: 'Configuration', zh: '配置' },
   consolePassword: { en: 'Password', zh: '密码' },
@@ -172,6 +176,7 @@ const words: Record<string, Text> = {
   secondFactor: { en: 'Second factor', zh: '第二重认证' },
   secret: { en: 'Signing key', zh: '签名密钥' },
   secretKey: { en: 'Secret key', zh: 'Secret Key' },
+  secretMark: { en: 'Password, key or webhook address', zh: '密码、密钥或 Webhook 地址' },
   selection: { en: 'Selection', zh: '备份范围' },
   sendHistory: { en: 'Send earlier entries', zh: '发送历史记录' },
   severity: { en: 'Severity', zh: '级别' },
@@ -261,13 +266,17 @@ export function valueWords(value: unknown, locale: Locale, parent?: string): str
     const [yes, no] = locale === 'zh' ? ['是', '否'] : ['yes', 'no'];
     return value ? yes : no;
   }
+  if (typeof value === 'string') return choiceWords(parent ?? '', value)?.[locale] ?? value;
   if (typeof value !== 'object') return String(value);
   if (Array.isArray(value))
     return joinWords(value.map((item) => valueWords(item, locale)).filter(Boolean), locale);
   if (isText(value)) return pick(value, locale);
   const colon = locale === 'zh' ? '：' : ': ';
   const pairs = Object.entries(value)
-    .map(([key, item]) => [fieldWords(key, parent)[locale], valueWords(item, locale, key)])
+    .map(([key, item]) => [
+      fieldWords(key, parent)[locale],
+      valueWords(item, locale, byName.has(parent ?? '') ? undefined : key),
+    ])
     .filter(([, text]) => text !== '')
     .map((pair) => pair.join(colon));
   return joinWords(pairs, locale);

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Access } from '@/lib/core/access';
-import { differences } from '@/lib/core/differences';
+import { differences, isSecretMark } from '@/lib/core/differences';
 import type { RoleName } from '@/lib/core/roles';
 import type { Tx } from '@/lib/platform/db/client';
 import type { AuditAction } from './sentences';
@@ -18,6 +18,8 @@ export interface Actor {
   address?: string;
   /** Why the user makes this change, or a ticket number. Every entry of the change has it. */
   note?: string;
+  /** The change request that this belongs to. `comment` is what its decider wrote. Every entry of the change has these. */
+  ofRequest?: { requester: string; approver?: string | undefined; comment?: string | undefined };
   /** The outcomes that this request has recorded, so that a refusal gets only one entry. */
   outcomes?: Set<string>;
 }
@@ -51,8 +53,11 @@ export async function writeAudit(
   actor: Actor,
   record: AuditRecord,
 ): Promise<number> {
-  const changes = record.change && differences(record.change.before, record.change.after);
+  const changes =
+    record.change &&
+    differences(record.change.before, record.change.after).filter((each) => !isSecretMark(each));
   const details = {
+    ...actor.ofRequest,
     ...record.details,
     ...(actor.note && { note: actor.note }),
     ...(changes?.length && { changes }),

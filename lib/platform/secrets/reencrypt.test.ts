@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decrypt, encrypt } from './cipher';
+import { decrypt, encrypt, secretMark } from './cipher';
 import { reencrypt } from './reencrypt';
 
 const from = randomBytes(32);
@@ -74,6 +74,19 @@ test('every encrypted column and every module that uses the key is on the key ro
     // In memory only.
     'workspace/query/own-account.ts',
   ]);
+});
+
+test('a secret keeps its mark under a new key, but not when it is entered again', () => {
+  const context = 'credential:7:password';
+  const text = encrypt(from, 'Opal9', context);
+  const again = reencrypt(
+    { table: 'Credential', column: 'passwordSealed', row: { id: '7' }, text },
+    from,
+    to,
+  );
+  expect(again.text).not.toBe(text);
+  expect(secretMark(again.text)).toBe(secretMark(text));
+  expect(secretMark(encrypt(from, 'Opal9', context))).not.toBe(secretMark(text));
 });
 
 test('a value inside a JSON column is re-encrypted', () => {

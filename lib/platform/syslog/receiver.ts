@@ -6,6 +6,7 @@ import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { SyslogReceiver } from '@/lib/platform/db/generated/client';
+import { secretMark } from '@/lib/platform/secrets/cipher';
 import { seal, unseal } from '@/lib/platform/secrets/seal';
 import { syslogAdvice } from './advice';
 import { syslogFrame } from './format';
@@ -155,7 +156,7 @@ export async function forwardingView(): Promise<ForwardingView | null> {
     clientCert,
     lastError,
     framing: row.framing === 'line' ? 'line' : 'octet-counting',
-    saved: settingsOf(row),
+    saved: { ...settingsOf(row), secretMark: secretMark(row.clientKeySealed) },
     backlog: await db().auditEntry.count({ where }),
     oldestAt: oldest?.at.toISOString() ?? null,
     lastSentAt: row.lastSentAt?.toISOString() ?? null,

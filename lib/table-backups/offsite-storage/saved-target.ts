@@ -1,7 +1,8 @@
 import type { TargetRow } from './schemas';
 
 /** Returns a target's settings without its keys, for its version, a conflict and the audit log. */
-export function savedTarget({ name, address, location, isEncrypted, rateLimit, clusterNames }: TargetRow) {
+export function savedTarget(row: TargetRow) {
+  const { name, address, location, isEncrypted, rateLimit, clusterNames, secretMark } = row;
   return {
     name,
     address,
@@ -15,5 +16,6 @@ export function savedTarget({ name, address, location, isEncrypted, rateLimit, c
     encrypted: isEncrypted,
     rateLimit,
     clusters: clusterNames ?? { en: 'all', zh: '全部' },
+    secretMark,
   };
 }

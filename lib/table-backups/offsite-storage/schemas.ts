@@ -46,6 +46,8 @@ export interface TargetRow {
   address: string;
   copies: number;
   isEncrypted: boolean;
+  /** Changes when a secret is replaced. */
+  secretMark: string;
   rateLimit: number | null;
   /** Null means all clusters. */
   clusterIds: string[] | null;

@@ -5,6 +5,7 @@ import { provideDirectory } from '@/lib/operations/deploy/options/deployed';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
+import { secretMark } from '@/lib/platform/secrets/cipher';
 import { seal, unseal } from '@/lib/platform/secrets/seal';
 import { formatAgeKey, parseAgeKey } from './age-key';
 import { checkLocation } from './check-location';
@@ -121,7 +122,11 @@ export async function targetOf(input: TargetInput): Promise<StorageTarget> {
     });
   }
   const secret = { endpoint: location.endpoint, key: input.secretKey || secretKeyFor(before, location) };
-  return { ...target, secretSealed: seal(JSON.stringify(secret), sealContext(before.id)) };
+  // A kept key is not sealed again, which would show as a change.
+  const secretSealed = input.secretKey
+    ? seal(JSON.stringify(secret), sealContext(before.id))
+    : before.secretSealed;
+  return { ...target, secretSealed };
 }
 
 /** Returns a location in one line. */
@@ -224,6 +229,7 @@ export async function listTargets(client: Tx = db(), only?: string): Promise<Tar
       location: true,
       rateLimit: true,
       clusterIds: true,
+      secretSealed: true,
       encryptionKeySealed: true,
       _count: { select: { copies: true } },
     },
@@ -242,6 +248,7 @@ export async function listTargets(client: Tx = db(), only?: string): Promise<Tar
         address,
         copies: _count.copies,
         isEncrypted,
+        secretMark: secretMark(row.secretSealed, row.encryptionKeySealed),
         rateLimit,
         clusterIds,
         clusterNames:

@@ -86,6 +86,12 @@ export const rightsOn = (version: string): RightName[] =>
 /** The names of `TABLE_READ` and similar permissions when they apply to all tables. */
 const everywhere = /^ACCESS_(READ|INSERT|UPDATE|DELETE)$/;
 
+/** Returns a permission and its objects as users grant them: the server lists `TABLE_READ *` as `ACCESS_READ`. */
+export const grantedAs = (right: string, object: string): string =>
+  everywhere.test(right)
+    ? `${right.replace(everywhere, 'TABLE_$1')} ${object || '*'}`
+    : `${right} ${object}`.trim();
+
 /** Returns the permission for a name that a server reports, if Deck can revoke it. */
 export function knownRight(name: string): RightName | undefined {
   const own = name.replace(everywhere, 'TABLE_$1');

@@ -1,5 +1,6 @@
 // The values that saves replace. The server lists them in no fixed order. Pure.
 import type { ServerAccount, ServerGroup } from '@/lib/protocols/dolphindb/accounts';
+import { grantedAs } from './rights';
 
 export const savedMembers = ({ members }: Pick<ServerGroup, 'members'>) => ({ members: [...members].sort() });
 
@@ -9,7 +10,7 @@ export function savedRights({ rights }: Pick<ServerGroup, 'rights'>): Record<'al
     rights
       .filter(({ allowed }) => allowed === isAllowed)
       .flatMap(({ right, objects }) =>
-        objects.length > 0 ? objects.map((each) => `${right} ${each}`) : right,
+        (objects.length > 0 ? objects : ['']).map((each) => grantedAs(right, each)),
       )
       .sort();
   return { allowed: lines(true), denied: lines(false) };

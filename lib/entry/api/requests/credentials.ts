@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { versionOf } from '@/lib/core/versions';
 import { credentialChoices, saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
 import { CredentialInput, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
-import { deleteCredential, listCredentials } from '@/lib/inventory/hosts/credentials';
+import { deleteCredential, listCredentials, markOfCredential } from '@/lib/inventory/hosts/credentials';
 import { replaceCredential } from '@/lib/inventory/hosts/replace-credential';
 import { type SavedCredential, savedCredential } from '@/lib/inventory/hosts/saved';
 import { enterCredential } from '@/lib/inventory/hosts/tried-logins';
@@ -31,8 +31,10 @@ const Login = z
     '`kind: password` needs `password`, and `kind: key` needs the text of `privateKey`. `sudoPassword` defaults to `password`. With `sudo: auto`, Deck finds out on each host whether sudo works without a password, or with that of the login.',
   );
 
-const stored = async ({ credentialId }: { credentialId: string }): Promise<SavedCredential> =>
-  savedCredential(await db().credential.findUniqueOrThrow({ where: { id: credentialId } }));
+async function stored({ credentialId }: { credentialId: string }): Promise<SavedCredential> {
+  const row = await db().credential.findUniqueOrThrow({ where: { id: credentialId } });
+  return savedCredential({ ...row, secretMark: markOfCredential(row) });
+}
 
 const write = { method: 'POST', tag: 'Inventory', role: 'administrator', exempt: 'deck-only' } as const;
 
