@@ -12,6 +12,7 @@ import { badStartTime, frozen, notOpen } from './errors';
 import { recordEvent } from './events';
 import { lapseOf } from './lapse';
 import { addedOverride, overrideTitle, requestOverride } from './override';
+import { onRequest } from './request-actor';
 import { samePlan } from './review-now';
 import { expiryBefore, identityOf } from './rights';
 import { rulesOf } from './rules';
@@ -50,7 +51,7 @@ async function requireApprovable(row: FoundRequest, actor: Actor, added?: Overri
   const { id, clusterId, title } = row;
   const objection = await objectionTo(row, actor, added);
   if (objection) {
-    await auditDenied(actor, {
+    await auditDenied(onRequest(row, actor), {
       action: 'change.approve',
       ...about('cluster', clusterId, row.cluster.name),
       details: { title, requestId: id, code: objection.code, reason: objection.text },
@@ -137,10 +138,10 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
       title: overrider ? overrideTitle(row) : title,
       requester: (overrider ?? requester).userName,
       startAt,
-      note: input.note,
       ...overrideDetails(override),
     };
-    await recordEvent(tx, actor, { action: 'change.approve', clusterId, requestId: id, details });
+    const approver = onRequest(row, actor, input.note);
+    await recordEvent(tx, approver, { action: 'change.approve', clusterId, requestId: id, details });
   });
   if (!later) await startDue(await findRequest(input), actor);
   return outcomeOf(await findRequest(input));

@@ -31,7 +31,12 @@ export async function recordEvent(
   const { name } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
   // Through JSON, so that times read the same in the message as in the audit log.
   const details = JSON.parse(
-    JSON.stringify({ ...event.details, ...(actor.note && { note: actor.note }), requestId }),
+    JSON.stringify({
+      ...actor.ofRequest,
+      ...event.details,
+      ...(actor.note && { note: actor.note }),
+      requestId,
+    }),
   );
   const entry = { ...event, ...about('cluster', clusterId, name), details };
   await writeAudit(tx, actor, entry);

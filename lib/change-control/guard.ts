@@ -56,7 +56,8 @@ async function admit(tx: Tx, admission: Admission): Promise<void> {
     throw frozen(freeze, rules.timeZone);
   }
   const { by, reason } = clearance.override;
-  await recordEvent(tx, by, {
+  const overrider = { ...by, note: actor.note, ofRequest: actor.ofRequest };
+  await recordEvent(tx, overrider, {
     action: 'change.override',
     clusterId,
     details: { runId, title: plan.title, reason },

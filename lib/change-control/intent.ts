@@ -19,8 +19,9 @@ import {
 } from '@/lib/operations/operation';
 import { maskedParameters } from '@/lib/operations/review/asked';
 import { requireReach } from '@/lib/operations/review/reach';
-import { refusalFor } from '@/lib/operations/review/refusal';
+import { auditedRefusal, refusalFor } from '@/lib/operations/review/refusal';
 import { foreseeResume } from '@/lib/operations/review/resume-outlook';
+import { whyRefused } from '@/lib/platform/audit/denied';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type Kind, operations } from '@/lib/registry/kinds';
@@ -147,14 +148,11 @@ async function resumeSubject(runId: string, user: Actor): Promise<ExaminedIntent
       return { attempt, plan };
     },
     async requireConsent(consent, actor) {
-      const refused = refusalFor(forRole(findings, actor.role), consent, name);
+      const shown = forRole(findings, actor.role);
+      const refused = refusalFor(shown, consent, name);
       if (!refused) return;
-      await auditRun(
-        db(),
-        runId,
-        { action: 'run.resume', outcome: 'refused', details: { code: refused.code } },
-        actor,
-      );
+      const details = whyRefused(auditedRefusal(refused, shown));
+      await auditRun(db(), runId, { action: 'run.resume', outcome: 'refused', details }, actor);
       throw refused;
     },
     async start(actor, clearance, also) {

@@ -7,6 +7,7 @@ import { json } from '@/lib/runs/store';
 import { notOpen } from './errors';
 import { recordEvent } from './events';
 import type { ChangeRules } from './policy-schema';
+import { onRequest } from './request-actor';
 import { GRACE_MS, type Override, overrideDetails, partiesOf } from './store';
 import { overrideAt } from './timing';
 
@@ -42,8 +43,8 @@ export async function requestOverride(
       },
     });
     if (count === 0) throw notOpen();
-    const requester = partiesOf(row).requester.userName;
-    const details = { title: overrideTitle(row), requester, startAt, note, ...overrideDetails(override) };
-    await recordEvent(tx, actor, { action: 'change.request', clusterId, requestId: id, details });
+    const details = { title: overrideTitle(row), startAt, ...overrideDetails(override) };
+    const overrider = onRequest(row, actor, note);
+    await recordEvent(tx, overrider, { action: 'change.request', clusterId, requestId: id, details });
   });
 }

@@ -39,7 +39,7 @@ test('a run that starts after an approval has the note of its request', async ()
   const notes = (await entries()).map(({ action, details }) => [action, (details as { note: string }).note]);
   expect(notes).toEqual([
     ['change.request', 'CHG-2'],
-    ['change.approve', 'Go ahead'],
+    ['change.approve', 'CHG-2'],
     ['run.create', 'CHG-2'],
     ['change.started', 'CHG-2'],
     ['run.succeeded', 'CHG-2'],
@@ -57,8 +57,21 @@ test.each([
   if (code === 'BLOCKED') scene.stub.findings = [finding.error(code, { en: 'No.', zh: '不行。' })];
   expect(await outcome(start(scene.olga, { ...fields, note: 'CHG-3' }))).toEqual(code);
   expect(await entries()).toMatchObject([
-    { action: 'run.create', outcome: 'refused', details: { code, note: 'CHG-3' } },
+    {
+      action: 'run.create',
+      outcome: 'refused',
+      details: { code, note: 'CHG-3', reason: { en: expect.any(String) } },
+    },
   ]);
+});
+
+test.each([
+  [{ severity: 'error' }, 'It is away.'],
+  [{ severity: 'warning', accept: 'word' }, 'The review was not confirmed. It is away.'],
+])('a refused start tells a blocker from a missing confirmation: %o', async (kind, en) => {
+  scene.stub.findings = [{ rule: 'AWAY', message: { en: 'It is away.', zh: '不可用。' }, ...kind }];
+  expect(await outcome(start(scene.olga, {}))).toBe('AWAY');
+  expect(await entries()).toMatchObject([{ details: { code: 'AWAY', reason: { en } } }]);
 });
 
 test('the parameters of a start are masked and bounded', () => {

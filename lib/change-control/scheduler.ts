@@ -18,6 +18,7 @@ import { hasFingerprint } from './fingerprint';
 import { holdOf } from './hold';
 import { type ExaminedIntent, examineIntent, type Intent } from './intent';
 import { lapseOf } from './lapse';
+import { onRequest } from './request-actor';
 import { withRole } from './rights';
 import { closeRequest, failRequest, openStates, partiesOf, payloadOf, reviewedOf } from './store';
 import { overrideAt } from './timing';
@@ -37,13 +38,13 @@ async function claim(tx: Tx, row: ChangeRequest, runId: string): Promise<void> {
   const data = { state: 'started', runId, endedAt: new Date(), payloadSealed: null };
   const { count } = await tx.changeRequest.updateMany({ where: { id, state: 'scheduled' }, data });
   if (count === 0) throw notOpen();
-  const { requester, approver } = partiesOf(row);
-  const details = { runId, title, approver: approver?.userName };
-  await recordEvent(
-    tx,
-    { ...requester, note: row.note },
-    { action: 'change.started', outcome: 'begun', clusterId, requestId: id, details },
-  );
+  await recordEvent(tx, onRequest(row, partiesOf(row).requester), {
+    action: 'change.started',
+    outcome: 'begun',
+    clusterId,
+    requestId: id,
+    details: { runId, title },
+  });
 }
 
 /** No one is there to try again, and one slow response, as when Deck has just started, would cost the whole window. */
@@ -60,7 +61,7 @@ async function startRequest(row: ChangeRequest): Promise<void> {
   const override = overrideAt(parties.override);
   const lapse = await lapseOf(row);
   if (lapse) throw lapse;
-  const actor = { ...(await requireRights(requester, row.clusterId, 'operator')), note: row.note };
+  const actor = onRequest(row, await requireRights(requester, row.clusterId, 'operator'));
   const { intent, fingerprint } = payloadOf(row);
   const subject = await examineTwice(intent, actor);
   const role = roleFor(subject.plan);

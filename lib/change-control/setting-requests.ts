@@ -10,6 +10,7 @@ import { json } from '@/lib/runs/store';
 import { notOpen, planChanged } from './errors';
 import { recordEvent } from './events';
 import { parametersOf } from './intent';
+import { onRequest } from './request-actor';
 import { identityOf } from './rights';
 import { rulesOf } from './rules';
 import type { StoredReview } from './schemas';
@@ -103,8 +104,8 @@ export async function applySetting(
       },
     });
     if (count === 0) throw notOpen();
-    const details = { title, requester: requester.userName, note };
-    await recordEvent(tx, approver, { action: 'change.approve', clusterId, requestId: id, details });
-    await (await sameChange(tx, row, intent)).apply({ ...requester, note: row.note });
+    const event = { action: 'change.approve', clusterId, requestId: id, details: { title } } as const;
+    await recordEvent(tx, onRequest(row, approver, note), event);
+    await (await sameChange(tx, row, intent)).apply(onRequest({ ...row, approver }, requester));
   });
 }

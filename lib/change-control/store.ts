@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { AppError } from '@/lib/core/errors';
 import type { RoleName } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
+import { whyRefused } from '@/lib/platform/audit/denied';
 import { type Actor, scheduleActor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
@@ -15,6 +16,7 @@ import { notOpen } from './errors';
 import { recordEvent } from './events';
 import { fingerprintOf } from './fingerprint';
 import { type ExaminedIntent, type Intent, storedReview } from './intent';
+import { onRequest } from './request-actor';
 import { expiryBefore, identityOf } from './rights';
 import type { RequestState, StoredReview } from './schemas';
 
@@ -157,9 +159,9 @@ export function closeRequest(row: ChangeRequest, ending: Ending, within?: Tx): P
   const close = async (tx: Tx): Promise<boolean> => {
     const where = { id, state: { equals: row.state, in: openStates } };
     if ((await tx.changeRequest.updateMany({ where, data })).count === 0) return false;
-    const details = { title, note: comment, code: error?.code, reason: error?.text };
+    const details = { title, ...(error && whyRefused(error)) };
     const outcome = error ? 'failed' : 'ok';
-    await recordEvent(tx, by ?? scheduleActor, {
+    await recordEvent(tx, onRequest(row, by ?? scheduleActor, comment), {
       action: `change.${state}`,
       clusterId,
       requestId: id,

@@ -37,7 +37,7 @@ import { foresee } from './review/foresee';
 import { withLayoutDowntime } from './review/layout-downtime';
 import { lostAddressFindings, withPresentLabels } from './review/lost-address';
 import type { Outlook } from './review/outlook';
-import { refusalFor } from './review/refusal';
+import { auditedRefusal, refusalFor } from './review/refusal';
 import { untoldMembers } from './review/untold-members';
 import { afterWaivers } from './review/waivers';
 import { watchedOnly } from './review/watched-only';
@@ -222,10 +222,12 @@ export async function requireConsent<I extends Asked, F, S>(
   consent: Consent,
   actor: Actor,
 ): Promise<void> {
-  const refused = refusalFor(forRole(findings, actor.role), consent, it.cluster.name);
+  const shown = forRole(findings, actor.role);
+  const refused = refusalFor(shown, consent, it.cluster.name);
   if (!refused) return;
   const asked = auditedStart(it.input);
-  await auditRefused({ clusterId: it.cluster.id, kind, plan, actor, asked }, it.cluster.name, refused);
+  const why = auditedRefusal(refused, shown);
+  await auditRefused({ clusterId: it.cluster.id, kind, plan, actor, asked }, it.cluster.name, why);
   throw refused;
 }
 

@@ -1,5 +1,6 @@
 import 'server-only';
 import { type AppError, isAppError } from '@/lib/core/errors';
+import { whyRefused } from '@/lib/platform/audit/denied';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { laneOf, type RunKind } from '@/lib/state/operation-table';
@@ -103,9 +104,9 @@ export async function auditRefused(
     asked,
   }: Pick<CreateRunInput, 'clusterId' | 'kind' | 'plan' | 'actor' | 'asked'>,
   clusterName: string,
-  refused: AppError,
+  refused: Pick<AppError, 'code' | 'text'>,
 ): Promise<void> {
-  const details = { kind, title: plan.title, ...asked?.details, code: refused.code };
+  const details = { kind, title: plan.title, ...asked?.details, ...whyRefused(refused) };
   await writeAudit(db(), actor, {
     ...about('cluster', clusterId, clusterName),
     action: 'run.create',

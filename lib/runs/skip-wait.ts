@@ -1,6 +1,7 @@
 import 'server-only';
 import { cannotTellKey } from '@/lib/core/cannot-tell-findings';
 import { AppError } from '@/lib/core/errors';
+import { whyRefused } from '@/lib/platform/audit/denied';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { accept } from './accepted';
@@ -40,8 +41,10 @@ export async function skipWait({ runId, waitId, word }: SkipWaitInput, actor: Ac
   if (!wait) throw waitOver();
   const details = { what: wait.what, risk: wait.risk, seen: wait.seen, check: wait.check };
   if (word !== clusterName) {
-    await auditRun(db(), runId, { action: 'run.skip-wait', outcome: 'refused', details }, actor);
-    throw notTyped(clusterName);
+    const refused = notTyped(clusterName);
+    const why = { ...details, ...whyRefused(refused) };
+    await auditRun(db(), runId, { action: 'run.skip-wait', outcome: 'refused', details: why }, actor);
+    throw refused;
   }
   const afterFailure = wait.state === 'failed';
   const skip: StoredWait = {

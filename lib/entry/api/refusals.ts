@@ -1,11 +1,12 @@
 import 'server-only';
+import { onRequest } from '@/lib/change-control/request-actor';
 import { isNotVisible } from '@/lib/core/access';
 import { isAppError, isUnexpected } from '@/lib/core/errors';
 import { publicError } from '@/lib/core/http/http';
 import { logger } from '@/lib/core/logger';
 import { clusterOf } from '@/lib/identity/auth/scope';
-import { auditDenied } from '@/lib/platform/audit/denied';
-import { type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { auditDenied, whyRefused } from '@/lib/platform/audit/denied';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { catalogOf } from './names/resolve';
@@ -37,8 +38,7 @@ const short = (value: unknown): string | undefined =>
   typeof value === 'string' ? value.slice(0, 200) : undefined;
 
 /** Returns the name of what a request is about, other than its cluster. */
-async function objectOf({ request, fields, actor: { access } }: Attempt): Promise<string | undefined> {
-  const field = pathFields(request).findLast((each) => each !== 'clusterId') ?? '';
+async function objectOf({ fields, actor: { access } }: Attempt, field: string): Promise<string | undefined> {
   const stored = (await catalogOf(field)?.list({ access }))?.find(({ id }) => id === fields[field]);
   const named =
     stored?.name ??
@@ -51,28 +51,28 @@ async function objectOf({ request, fields, actor: { access } }: Attempt): Promis
   return short(typeof named === 'number' ? String(named) : named);
 }
 
-/** Returns the title of the run or change request that a request decides about. */
-async function titleOf({ runId, requestId }: Attempt['fields'], clusterId: string): Promise<unknown> {
-  if (typeof requestId === 'string')
-    return (
-      await db().changeRequest.findFirst({ where: { id: requestId, clusterId }, select: { title: true } })
-    )?.title;
-  const run = typeof runId === 'string' && (await db().run.findFirst({ where: { id: runId, clusterId } }));
+async function runTitle(id: unknown, clusterId: string): Promise<unknown> {
+  const run = typeof id === 'string' && (await db().run.findFirst({ where: { id, clusterId } }));
   return run ? storedHeading(run).title : undefined;
 }
 
-async function recordOf(attempt: Attempt): Promise<Omit<AuditRecord, 'action'>> {
-  const { fields } = attempt;
+/** Returns what an attempt is about, and its user as a party to the change request that it decides, if any. */
+async function recordOf(attempt: Attempt): Promise<Omit<AuditRecord, 'action'> & { by: Actor }> {
+  const { request, fields, actor } = attempt;
   const id = (await clusterOf(fields)) ?? (await clusterOf(fields.input));
   const cluster = id && (await db().cluster.findUnique({ where: { id }, select: { name: true } }));
-  const object = await objectOf(attempt);
+  const decided =
+    cluster && typeof fields.requestId === 'string'
+      ? await db().changeRequest.findFirst({ where: { id: fields.requestId, clusterId: id } })
+      : null;
+  const title = cluster ? (decided?.title ?? (await runTitle(fields.runId, id))) : undefined;
+  const field = pathFields(request).findLast((each) => each !== 'clusterId') ?? '';
+  const object = (await objectOf(attempt, field)) ?? (title ? undefined : short(fields[field]));
+  const kind = short(fields.kind) ?? request.operation;
   return {
+    by: decided ? onRequest(decided, actor) : actor,
     ...(cluster ? about('cluster', id, cluster.name) : { objectName: object }),
-    details: {
-      title: cluster ? await titleOf(fields, id) : undefined,
-      kind: short(fields.kind) ?? attempt.request.operation,
-      object,
-    },
+    details: { title, kind: field === 'kind' ? undefined : kind, object },
   };
 }
 
@@ -86,13 +86,17 @@ export async function auditRefusal(error: unknown, attempt: Attempt): Promise<vo
     const { code, text, fields, requestId } = publicError(error);
     // The change waits for approval, and has its own entry.
     if (requestId) return;
-    const { details, ...object } = await recordOf(attempt);
+    const { by, details, ...object } = await recordOf(attempt);
     const why = code === 'INVALID' && fields ? { invalid: Object.keys(fields).slice(0, 20).map(short) } : {};
-    const denial = isDenial && { attempted: request.audit, request: short(source) };
-    const record = { action, ...object, details: { ...denial, ...details, code, reason: text, ...why } };
+    const denial = isDenial && { attempted: request.audit ?? request.reviews, request: short(source) };
+    const record = {
+      action,
+      ...object,
+      details: { ...denial, ...details, ...whyRefused({ code, text }), ...why },
+    };
     // Users without the role must not be able to fill the log.
-    if (isDenial || !isAdmitted) await auditDenied(actor, record);
-    else await writeAudit(db(), actor, { ...record, outcome: isUnexpected(code) ? 'failed' : 'refused' });
+    if (isDenial || !isAdmitted) await auditDenied(by, record);
+    else await writeAudit(db(), by, { ...record, outcome: isUnexpected(code) ? 'failed' : 'refused' });
   } catch (thrown) {
     logger().warn({ err: thrown }, 'could not audit a refused request');
   }

@@ -46,6 +46,8 @@ type Spec<I, S, R, V> = Kind & {
   download?: string;
   /** Reads the value that this save replaces, without secrets. Deck refuses the save if its version has changed. */
   replaces?(input: I, actor: Caller): Awaitable<V>;
+  /** The change that it reviews, which the audit entry of a denial names. */
+  reviews?: AuditAction;
   /** The console renders its page again afterwards. */
   refreshes?: true;
   run(input: I, actor: Caller, context: Context): Awaitable<R>;

@@ -1,7 +1,7 @@
 import { type Consent, isCovered, openQuestions, outdatedTokens, stakesIn } from '@/lib/core/consent';
 import { AppError, refusalOf } from '@/lib/core/errors';
 import { type Finding, forbids, type Question } from '@/lib/core/finding';
-import type { Text } from '@/lib/core/text';
+import { joinTexts, type Text } from '@/lib/core/text';
 import { codeIsNotEnough, sentences } from './words';
 
 /** A question’s own remedy is only advice. This says how to confirm. */
@@ -37,3 +37,14 @@ export function refusalFor(findings: Finding[], consent: Consent, name: string):
   const against = [...blockers, ...open.map((each) => ({ ...each, remedy: remedyOf(each, consent) }))];
   return against.length > 0 ? refusalOf(against) : undefined;
 }
+
+const unconfirmed: Text = { en: 'The review was not confirmed.', zh: '检查结果未经确认。' };
+
+/** Returns a refusal as the audit log tells it. A question's own text would read as if it had blocked the start. */
+export const auditedRefusal = (
+  { code, text }: AppError,
+  findings: Finding[],
+): Pick<AppError, 'code' | 'text'> => ({
+  code,
+  text: findings.some(forbids) ? text : joinTexts(unconfirmed, text),
+});

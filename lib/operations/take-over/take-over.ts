@@ -16,7 +16,8 @@ import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { versionName } from '@/lib/inventory/packages/name';
 import { plannedPackage } from '@/lib/inventory/packages/to-plan-package';
-import { refusalFor } from '@/lib/operations/review/refusal';
+import { auditedRefusal, refusalFor } from '@/lib/operations/review/refusal';
+import { whyRefused } from '@/lib/platform/audit/denied';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type CreateRunInput, createRun } from '@/lib/runs/create';
@@ -177,7 +178,7 @@ export async function takeOver(
   const it = await examine(input);
   const refused = refusalFor(it.findings, input, input.name);
   if (refused) {
-    const details = { code: refused.code };
+    const details = whyRefused(auditedRefusal(refused, it.findings));
     const what = { objectType: 'cluster', objectName: input.name, details };
     await writeAudit(db(), actor, { action: 'cluster.take-over', ...what, outcome: 'refused' });
     throw refused;

@@ -105,3 +105,19 @@ test('each change of a user reads differently', () => {
   const all = [{ passwordChanged: true }, { disabled: true }, { disabled: false }, { role: 'viewer' }, {}];
   expect(new Set(all.map((details) => auditSentence({ action: 'user.update', details }, 'en'))).size).toBe(5);
 });
+
+test('the entries of a user show each fact once, and a new user’s role on the first line', () => {
+  const changes = [{ field: ['role'], before: 'Viewer', after: 'Operator' }];
+  const pairs = (details: object) => auditPairs({ action: 'user.update', details }, 'en');
+  expect(pairs({ role: 'operator', promoted: true, changes })).toEqual([['Role', 'Viewer → Operator']]);
+  expect(pairs({ role: 'operator' })).toEqual([['Role', 'Operator']]);
+  expect(pairs({ passwordChanged: true })).toEqual([]);
+  expect(auditRemarks({ action: 'user.create', details: { role: 'operator' } }, 'en')).toEqual([
+    'Role: Operator',
+  ]);
+});
+
+test('the first line has a decider’s comment', () => {
+  const details = { note: 'CHG-1', comment: 'Go ahead' };
+  expect(auditRemarks({ action: 'change.approve', details }, 'en')).toEqual(['Comment: Go ahead']);
+});

@@ -1,5 +1,6 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { type AppError, isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
@@ -54,6 +55,12 @@ export async function auditDenied(actor: Actor, record: Omit<AuditRecord, 'outco
   }
 }
 
+/** Returns the details that say why Deck refused something. `visiblePart` hides a reason that has a code from some readers. */
+export const whyRefused = ({ code, text }: Pick<AppError, 'code' | 'text'>): Record<string, unknown> => ({
+  code,
+  reason: hideSecrets(text),
+});
+
 /** Runs a change that needs no signed-in user, such as a command on Deck's server, and audits it if it is refused. */
 export async function auditingRefusal<T>(
   actor: Actor,
@@ -63,7 +70,7 @@ export async function auditingRefusal<T>(
   try {
     return await change();
   } catch (error) {
-    const details = isAppError(error) ? { code: error.code, reason: error.text } : {};
+    const details = isAppError(error) ? whyRefused(error) : {};
     await auditDenied(actor, { ...record, details });
     throw error;
   }

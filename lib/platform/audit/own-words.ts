@@ -1,4 +1,5 @@
 import { actorName } from '@/lib/core/format/actor-name';
+import { roleNames } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
 
 /** Labels of the fixed values that Deck itself stores in details. */
@@ -14,10 +15,16 @@ const stored: Record<string, Text> = {
 };
 const ofBackups = new Set(['kind', 'consistency', 'how']);
 
+const roles: Record<string, Text> = {
+  ...roleNames,
+  none: { en: 'Selected clusters only', zh: '仅限指定集群' },
+};
+
 const people = new Set(['user', 'requester', 'approver']);
 
 /** Translates the words that Deck itself put into a detail. Other values are returned unchanged. */
 export function ownWord(action: string, key: string, value: unknown): unknown {
   if (people.has(key) && typeof value === 'string') return actorName(value);
+  if (action.startsWith('user.') && key === 'role') return roles[String(value)] ?? value;
   return (action.startsWith('backup.') && ofBackups.has(key) && stored[String(value)]) || value;
 }

@@ -92,6 +92,10 @@ export function auditPairs(happened: Happened, locale: Locale): Pair[] {
   if (mentioned.has('title')) mentioned.add('kind');
   if (mentioned.has('name') && details.object === objectName) mentioned.add('object');
   const changes = differencesIn(details);
+  // Second approval reads these details of a user. They repeat the sentence and the changes.
+  if (action === 'user.update')
+    for (const key of ['passwordChanged', ...(changes.length > 0 ? ['role', 'promoted', 'disabled'] : [])])
+      mentioned.add(key);
   return Object.entries({ ...details, reason: reasonOf(happened) }).flatMap(([key, value]): Pair[] => {
     if (mentioned.has(key) || unshown.has(key)) return [];
     if (key === 'changes' && changes.length > 0) return changes.map((each) => changePair(each, locale));
@@ -103,13 +107,16 @@ export function auditPairs(happened: Happened, locale: Locale): Pair[] {
   });
 }
 
-/** Returns what belongs on an entry's first line after its sentence: the reason, and the values that were replaced. */
+/** Returns what belongs on an entry's first line after its sentence: the reason, the replaced values and a new user's role or a comment. */
 export function auditRemarks(happened: Happened, locale: Locale): string[] {
   const changes = differencesIn(happened.details ?? {});
   // Every field of a new or deleted object differs.
   const isEdit = changes.some(({ before }) => before !== null) && changes.some(({ after }) => after !== null);
   const edits = isEdit ? changes.map((each) => labelled(changePair(each, locale), locale)) : [];
-  return [valueWords(reasonOf(happened), locale), ...edits].filter(Boolean);
+  const key = happened.action === 'user.create' ? 'role' : 'comment';
+  const value = valueWords(ownWord(happened.action, key, happened.details?.[key]), locale);
+  const main = value && labelled([detailWords(key)[locale], value], locale);
+  return [valueWords(reasonOf(happened), locale), ...edits, main].filter(Boolean);
 }
 
 /** Returns the note or ticket that came with a change. */

@@ -1,6 +1,8 @@
 import 'server-only';
+import { awaitingApproval, isRequester } from '@/lib/change-control/approvers';
 import { holdOf } from '@/lib/change-control/hold';
 import { waysAfterRun } from '@/lib/cluster/state/run-ways';
+import { can } from '@/lib/core/access';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
@@ -11,6 +13,7 @@ import { policyOf } from '@/lib/runs/policy';
 import { getRunView } from '@/lib/runs/queries';
 import { supersededBy } from '@/lib/runs/superseded';
 import { activeStatuses } from '@/lib/runs/transitions';
+import type { Caller } from '../request';
 import { type ClusterWithState, type Found, runWay, type Source, stepWay } from './item';
 
 const RECENT_RUNS = 500;
@@ -90,33 +93,42 @@ export const runs: Source = async (cluster) => {
   return found;
 };
 
-export const requests: Source = async ({ id: clusterId, name }) => {
+/** Open change requests, with the commands that this user may run. */
+export async function requests({ id: clusterId, name }: ClusterWithState, actor: Caller): Promise<Found[]> {
   const open = await db().changeRequest.findMany({
     where: { clusterId, state: { in: ['pending', 'scheduled'] } },
     orderBy: { createdAt: 'asc' },
   });
   const holds = await Promise.all(open.map(holdOf));
-  return open.map(({ id, title, state, startAt }, index) => {
+  const approvable = open.length > 0 ? await awaitingApproval(actor) : [];
+  return open.map((row, index) => {
+    const { id, title, state, startAt } = row;
     const { en, zh } = title as unknown as Text;
     const command = (label: Text, verb: 'approve' | 'withdraw') => ({
       label,
       command: deckCommand.request(verb, id, name),
     });
-    const withdraw = command({ en: 'Withdraw', zh: '撤回' }, 'withdraw');
+    const mayWithdraw = isRequester(row, actor) && can(actor.access, 'operator', clusterId);
+    const commands = [
+      ...(approvable.includes(id)
+        ? [command({ en: 'Review it as a second user', zh: '由他人审批' }, 'approve')]
+        : []),
+      ...(mayWithdraw ? [command({ en: 'Withdraw', zh: '撤回' }, 'withdraw')] : []),
+    ];
     const at = startAt?.toISOString();
     const hold = holds[index];
     return state === 'pending'
       ? {
           kind: 'request',
           message: { en: `“${en}” is waiting for approval.`, zh: `“${zh}”正在等待审批。` },
-          commands: [command({ en: 'Review it as a second user', zh: '由他人审批' }, 'approve'), withdraw],
+          commands,
         }
       : {
           kind: 'request',
           message: hold
             ? joinTexts({ en: `“${en}” is scheduled for ${at}.`, zh: `“${zh}”定于 ${at} 开始。` }, hold)
             : { en: `“${en}” will start at ${at}.`, zh: `“${zh}”将于 ${at} 开始。` },
-          commands: [withdraw],
+          commands,
         };
   });
-};
+}

@@ -50,6 +50,7 @@ export const hostMaintenanceRequests = {
     summary: 'Enter or leave maintenance in all clusters of a host: review',
     description: 'Needs the operator role on each of these clusters. This call changes nothing.',
     exempt: 'reads',
+    reviews: 'host.maintenance',
     input: HostRequest,
     output: HostReview,
     run: reviewHostMaintenance,

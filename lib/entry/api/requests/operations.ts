@@ -22,7 +22,7 @@ const kinds = Object.keys(all) as Kind[];
 const Asked = z.object({ kind: z.enum(kinds), input: z.looseObject({ clusterId: z.string() }) });
 type Asked = z.infer<typeof Asked>;
 
-const reading = { method: 'POST', role: 'operator', exempt: 'reads' } as const;
+const reading = { method: 'POST', role: 'operator', exempt: 'reads', reviews: 'run.create' } as const;
 /** The rules of every request that starts a run through change control. */
 export const starting = { ...reading, exempt: 'request', audit: 'run.create' } as const;
 const on = ({ input }: Asked): string => input.clusterId;

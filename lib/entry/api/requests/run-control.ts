@@ -30,6 +30,7 @@ export const runControl = {
     description:
       'Checks the cluster, then returns the remaining steps and the problems that nobody has accepted for this run. This call changes nothing.',
     exempt: 'reads',
+    reviews: 'run.resume',
     input: StartOptions.pick({ startAt: true }),
     output: Review,
     run: async ({ runId, startAt }, actor) =>

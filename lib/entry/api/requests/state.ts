@@ -12,7 +12,7 @@ import { Answers, publishedAnswers } from '../answers';
 import { requireDeployed } from '../existing-cluster';
 import { changeSources } from '../open-items/changes';
 import { hostSources, remains } from '../open-items/hosts';
-import { OpenItem, published } from '../open-items/item';
+import { OpenItem, published, type Source } from '../open-items/item';
 import { requests, runs } from '../open-items/runs';
 import { request } from '../request';
 import { EpochMs } from '../schemas';
@@ -79,9 +79,9 @@ export const clusterState = {
       });
       const open: OpenItem[] = [];
       for (const cluster of clusters) {
-        const sources = [
+        const sources: Source[] = [
           runs,
-          requests,
+          (each) => requests(each, actor),
           ...(cluster.deployedAt ? [...changeSources, ...hostSources] : [remains]),
         ];
         const state = await withFailedHosts(await observedState(cluster.id));

@@ -113,6 +113,7 @@ export const takeOverRequests = {
     path: '/take-over/review',
     summary: 'Sign in to a discovered cluster and check it, without changing anything',
     exempt: 'reads',
+    reviews: 'cluster.take-over',
     input: Input,
     output: TakeOverReview,
     run: (input, actor) => guarded(input, actor, () => reviewTakeOver(input)),

@@ -162,7 +162,12 @@ test('the printed commands resume a failed run, and withdraw or approve a reques
 
   await setRules({ approval: true });
   expect(await deck(commandAfter('Withdraw', await deck(restart)))).toMatchObject(closed);
-  const approve = commandAfter('second user', await deck(restart));
+  expect((await deck(restart)).stderr).not.toContain('requests approve');
+  const status = (role: RoleName) => deck(`status --cluster ${scene.clusterId}`, role);
+  expect((await status('viewer')).stderr).toMatch(/is waiting for approval\.\n$/);
+  const offered = await status('administrator');
+  expect(offered.stderr).not.toContain('requests withdraw');
+  const approve = commandAfter('second user', offered);
   expect((await deck(`${approve} --yes`)).stderr).toContain('CHANGE-SELF-APPROVAL');
   expect(await deck(approve, 'administrator')).toMatchObject({
     code: 3,
