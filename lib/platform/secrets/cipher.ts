@@ -15,10 +15,8 @@ export function parseKey(text: string): Buffer | undefined {
 }
 
 /** Encrypts with AES-256-GCM; `context` is authenticated, not stored. */
-export const encrypt = (key: Buffer, secret: string, context: string): string =>
-  encryptWith(key, randomBytes(12), secret, context);
-
-function encryptWith(key: Buffer, iv: Buffer, secret: string, context: string): string {
+export function encrypt(key: Buffer, secret: string, context: string): string {
+  const iv = randomBytes(12);
   const cipher = createCipheriv('aes-256-gcm', key, iv).setAAD(Buffer.from(context));
   const body = Buffer.concat([cipher.update(secret, 'utf8'), cipher.final()]);
   return [FORMAT, ...[iv, cipher.getAuthTag(), body].map((part) => part.toString('base64'))].join('.');
@@ -35,15 +33,9 @@ export function decrypt(key: Buffer, sealed: string, context: string): string {
   return Buffer.concat([decipher.update(Buffer.from(body, 'base64')), decipher.final()]).toString('utf8');
 }
 
-const ivOf = (sealed: string): string => sealed.split('.')[1] ?? '';
-
-/** Moves a value to another key. It keeps its IV, and so its mark: under any key, that IV encrypts only this message. */
-export const rekey = (from: Buffer, to: Buffer, sealed: string, context: string): string =>
-  encryptWith(to, Buffer.from(ivOf(sealed), 'base64'), decrypt(from, sealed, context), context);
-
-/** Returns a text that changes whenever one of these values is replaced. IVs are random, so it says nothing about a secret. */
+/** Returns a text that changes whenever one of these values is replaced. It comes from their random IVs, so it says nothing about a secret. */
 export const secretMark = (...sealed: (string | null)[]): string =>
-  sealed.map((each) => ivOf(each ?? '').slice(0, 8)).join('');
+  sealed.map((each) => each?.split('.')[1]?.slice(0, 8) ?? '').join('');
 
 /** Derives a key in hex, bound to `purpose`. */
 export const derive = (key: Buffer, purpose: string): string =>

@@ -76,17 +76,9 @@ test('every encrypted column and every module that uses the key is on the key ro
   ]);
 });
 
-test('a secret keeps its mark under a new key, but not when it is entered again', () => {
-  const context = 'credential:7:password';
-  const text = encrypt(from, 'Opal9', context);
-  const again = reencrypt(
-    { table: 'Credential', column: 'passwordSealed', row: { id: '7' }, text },
-    from,
-    to,
-  );
-  expect(again.text).not.toBe(text);
-  expect(secretMark(again.text)).toBe(secretMark(text));
-  expect(secretMark(encrypt(from, 'Opal9', context))).not.toBe(secretMark(text));
+test('a secret’s mark changes when it is entered again, so it cannot confirm a guess', () => {
+  const mark = () => secretMark(encrypt(from, 'Opal9', 'credential:7:password'));
+  expect(mark()).not.toBe(mark());
 });
 
 test('a value inside a JSON column is re-encrypted', () => {

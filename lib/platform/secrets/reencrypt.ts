@@ -1,5 +1,5 @@
 import { IN_URL, mapStrings } from '@/lib/core/config/secret-values';
-import { ENCRYPTED, rekey } from './cipher';
+import { decrypt, ENCRYPTED, encrypt } from './cipher';
 
 type Row = Record<string, unknown>;
 
@@ -57,7 +57,7 @@ export function reencrypt(
   const text = cell.text.replace(ENCRYPTED, (value) => {
     for (const context of [...(parameters.get(value) ?? []), ...columnContexts(cell)]) {
       try {
-        const again = rekey(from, to, value, context);
+        const again = encrypt(to, decrypt(from, value, context), context);
         count.done++;
         return again;
       } catch {
