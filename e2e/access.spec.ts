@@ -148,5 +148,21 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
     await expect(row).toContainText('Viewer');
   });
 
+  await test.step('a dialog that was opened earlier shows the newer role, and keeps its input', async () => {
+    const row = page.getByRole('row').filter({ hasText: operator.username });
+    const dialog = page.getByRole('dialog', { name: `Change the role of ${operator.username}` });
+    await row.getByRole('button', { name: 'Change role…' }).click();
+    await dialog.getByRole('combobox').selectOption('administrator');
+    const users = async () => (await (await page.request.get('/api/listUsers')).json()).items;
+    const otto = async () => (await users()).find(({ username }) => username === operator.username);
+    await act(page.request, deck.url, 'updateUser', { userId: (await otto()).id, role: 'operator' });
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await expect(dialog.getByRole('table')).toContainText(/viewer.*operator/i);
+    await expect(dialog.getByRole('combobox')).toHaveValue('administrator');
+    expect(await otto()).toMatchObject({ role: 'operator' });
+    await dialog.getByRole('button', { name: 'Overwrite with my input' }).click();
+    await expect(row).toContainText('Administrator');
+  });
+
   await context.close();
 });
