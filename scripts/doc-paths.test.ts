@@ -24,7 +24,7 @@ test('reports only the paths that do not exist', () => {
   const file = path.join(mkdtempSync(path.join(tmpdir(), 'deck-doc-')), 'page.md');
   writeFileSync(
     file,
-    '`lib/identity/auth/action.ts` `lib/identity/auth/action.ts:3` `lib/**/*.ts` `lib/gone.ts` [x](gone.md) [y](page.md#there)',
+    '`lib/identity/auth/scope.ts` `lib/identity/auth/scope.ts:3` `lib/**/*.ts` `lib/gone.ts` [x](gone.md) [y](page.md#there)',
   );
   expect(missingPaths([file])).toEqual([
     `${file}: gone.md does not exist`,

@@ -10,7 +10,7 @@ const beforeAndAfter: [Text, Text] = [
   { en: 'Before', zh: '变更前' },
   { en: 'After', zh: '变更后' },
 ];
-const cell = 'py-1 pr-3 text-left align-top [overflow-wrap:anywhere]';
+const cell = 'py-1 pr-3 text-left align-top break-words';
 
 /** The fields that differ between two states of an object, with both values. */
 export function Differences({
@@ -29,7 +29,7 @@ export function Differences({
       .filter(Boolean)
       .join('\n') || t({ en: 'none', zh: '无' });
   return (
-    <table className="w-full text-[13px]">
+    <table className="w-full table-fixed text-[13px]">
       <thead>
         <tr>
           {[{ en: 'Field', zh: '项目' }, ...heads].map((head) => (

@@ -73,8 +73,11 @@ test('a blocking finding prevents the run even if it was accepted, and the rejec
   expect(auditRefused).toHaveBeenCalledExactlyOnceWith(
     expect.objectContaining({ clusterId: 'c', kind: 'configure', actor: anna }),
     'demo',
-    expect.objectContaining({ code: 'GONE', detail: { seen: 'FULL: FULL' } }),
+    expect.objectContaining({ code: 'GONE', text: finding('GONE').message }),
   );
+  await expect(begin(operation, input, { accepted: [] }, anna)).rejects.toMatchObject({
+    detail: { seen: 'FULL: FULL' },
+  });
   expect(await review(operation, input)).toMatchObject({ findings: found, stages: [] });
 });
 

@@ -107,7 +107,7 @@ export function TargetForm({
       !encryption.isStored &&
       t({ en: 'Confirm that you have stored the key.', zh: '请先确认已保存密钥。' }));
   return (
-    <Form onSubmit={() => blocked || start(notes || failure ? saving : checking)}>
+    <Form onSubmit={() => blocked || start(notes || failure || saving.error ? saving : checking)}>
       <div className="grid grid-cols-2 gap-3">
         <TextField
           label={t({ en: 'Name', zh: '名称' })}
@@ -143,7 +143,7 @@ export function TargetForm({
       <TestResult notes={notes} hasFailed={failure !== undefined} />
       <div className="flex gap-2">
         <Button type="submit" kind="primary" busy={saving.busy || checking.busy} blocked={blocked}>
-          {t(failure ? { en: 'Save anyway', zh: '仍然保存' } : { en: 'Save', zh: '保存' })}
+          {t(failure || notes?.length ? { en: 'Save anyway', zh: '仍然保存' } : { en: 'Save', zh: '保存' })}
         </Button>
         <Button busy={testing.busy} onClick={() => start(testing)}>
           {t({ en: 'Test', zh: '测试' })}

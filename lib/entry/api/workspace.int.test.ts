@@ -58,7 +58,11 @@ test('a script has one entry with its note, and no text if it is refused before 
   const note = 'CHG-1';
   expect(entries).toMatchObject([
     { action: 'cluster.script', outcome: 'ok', details: { note, script: '1 + 1' } },
-    { action: 'cluster.script', outcome: 'failed', details: { note, script: 'noSuchFunction()' } },
+    {
+      action: 'cluster.script',
+      outcome: 'failed',
+      details: { note, script: 'noSuchFunction()', code: expect.stringMatching(/^DDB-/) },
+    },
     { action: 'cluster.script-cancel', outcome: 'ok', details: { note, node: node.alias } },
     { action: 'cluster.script', outcome: 'refused', details: { note, code: 'QUERY-LOGIN' } },
     { action: 'cluster.script', outcome: 'refused', details: { note, code: 'INVALID' } },

@@ -1,10 +1,11 @@
 import 'server-only';
 import { closeAfter } from '@/lib/core/async/closing';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
+import { changeLock } from '@/lib/core/change-lock';
 import { toAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { isInJob } from '@/lib/core/scheduler/faults';
+import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type Credential, type Host, Prisma } from '@/lib/platform/db/generated/client';
@@ -219,11 +220,7 @@ export async function fixHost(
     );
     await writeAudit(db(), actor, record);
   } catch (error) {
-    await writeAudit(db(), actor, {
-      ...record,
-      outcome: outcomeAfter(error),
-      details: { code: toAppError(error).code },
-    });
+    await writeAudit(db(), actor, failedWith(record, error));
     throw error;
   }
   await checkHost(host.id, input.planned);

@@ -3,9 +3,10 @@ import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
+import { changeLock } from '@/lib/core/change-lock';
 import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
+import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
@@ -74,7 +75,7 @@ export function audited<T>(
         change = { before, after };
       });
     } catch (error) {
-      await writeAudit(db(), actor, { ...entry(), outcome: outcomeAfter(error) });
+      await writeAudit(db(), actor, failedWith(entry(), error));
       throw error;
     }
     await db().$transaction(async (tx) => {

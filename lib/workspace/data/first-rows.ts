@@ -4,6 +4,7 @@ import { noDataNode } from '@/lib/cluster/time-partitions/read';
 import { closeAfter } from '@/lib/core/async/closing';
 import { holdsData } from '@/lib/core/topology/roles';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { topRows } from '@/lib/protocols/dolphindb/tables';
@@ -33,7 +34,7 @@ export async function firstRows(
     await writeAudit(db(), actor, record);
     return rows;
   } catch (error) {
-    await writeAudit(db(), actor, { ...record, outcome: 'failed' });
+    await writeAudit(db(), actor, failedWith(record, error));
     throw error;
   }
 }

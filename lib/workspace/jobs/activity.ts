@@ -7,10 +7,11 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
-import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
+import { changeLock } from '@/lib/core/change-lock';
 import { toAppError } from '@/lib/core/errors';
 import { type Clean, messageCleaner } from '@/lib/monitoring/logs/clean';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { cancelJob, cancelQuery, closeSession, nodeActivity } from '@/lib/protocols/dolphindb/activity';
@@ -144,7 +145,7 @@ export async function stopActivity(
         await (session.open ? end(session) : onNode(node, account, ASK_MS, end));
       });
   } catch (error) {
-    await writeAudit(db(), actor, { ...record, outcome: outcomeAfter(error) });
+    await writeAudit(db(), actor, failedWith(record, error));
     throw error;
   }
   await writeAudit(db(), actor, record);

@@ -22,6 +22,7 @@ import { runsQueries } from '@/lib/core/topology/roles';
 import type { SessionUser } from '@/lib/identity/auth/session';
 import { whileSignedIn } from '@/lib/identity/auth/streams';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { seal, unseal } from '@/lib/platform/secrets/seal';
@@ -186,7 +187,7 @@ export async function logIn(
     uncount();
   } catch (error) {
     if (toAppError(error).code !== 'QUERY-LOGIN-REJECTED') uncount();
-    await writeAudit(db(), actor, { ...record, outcome: 'failed' });
+    await writeAudit(db(), actor, failedWith(record, error));
     throw error;
   }
   await writeAudit(db(), actor, record);

@@ -3,6 +3,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { ClusterProgress } from '@/lib/cluster/records/schemas';
 import { outcomeAfter } from '@/lib/core/change-lock';
+import { toAppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
@@ -155,7 +156,10 @@ export async function runClusterScript(
     await end('ok');
     return answer;
   } catch (error) {
-    await end(outcomeAfter(error), isDdbError(error, 'DDB-CANCELLED') ? { outcome: error.text } : {});
+    await end(
+      outcomeAfter(error),
+      isDdbError(error, 'DDB-CANCELLED') ? { outcome: error.text } : { code: toAppError(error).code },
+    );
     throw error;
   }
 }
