@@ -75,7 +75,9 @@ test('a blocking finding prevents the run even if it was accepted, and the rejec
     'demo',
     expect.objectContaining({ code: 'GONE', text: finding('GONE').message }),
   );
-  await expect(begin(operation, input, { accepted: [] }, anna)).rejects.toMatchObject({
+  await expect(
+    begin(operation, input, { accepted: found.map(tokenOf), word: 'demo' }, anna),
+  ).rejects.toMatchObject({
     detail: { seen: 'FULL: FULL' },
   });
   expect(await review(operation, input)).toMatchObject({ findings: found, stages: [] });
