@@ -16,7 +16,7 @@ export default async function AuthLayout({ children }: { children: ReactNode }) 
       <AddressNotice deckUrl={env().DECK_URL} host={host} />
       <div className="w-full max-w-sm rounded border border-line bg-panel p-6">{children}</div>
       <Preferences />
-      <p className="text-[12px] text-muted">v{deckVersion}</p>
+      <p className="text-xs text-muted">v{deckVersion}</p>
     </main>
   );
 }

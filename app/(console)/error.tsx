@@ -26,7 +26,7 @@ export default function ConsoleError({ error, reset }: Props) {
           })}
         </p>
       )}
-      <p className="font-mono text-[13px]">{error.digest ?? error.message}</p>
+      <p className="font-mono text-sm">{error.digest ?? error.message}</p>
     </Notice>
   );
 }

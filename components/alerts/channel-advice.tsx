@@ -9,5 +9,5 @@ import { useT } from '@/lib/core/i18n/client';
 export function ChannelAdvice({ kind, answer }: { kind: ChannelRow['kind']; answer: string }) {
   const t = useT();
   const advice = kind === 'email' ? mailAdvice(answer) : webhookAdvice(answer);
-  return advice ? <p className="text-[13px]">{t(advice)}</p> : null;
+  return advice ? <p className="text-sm">{t(advice)}</p> : null;
 }

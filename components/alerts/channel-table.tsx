@@ -126,27 +126,27 @@ function ChannelDetails({ row, clusters }: RowProps): ReactNode {
   return (
     <>
       <p>
-        <span className="break-all font-mono text-[13px]">
+        <span className="break-all font-mono text-sm">
           {row.kind === 'email' ? row.config.to.join(', ') : `${row.config.origin}/…`}
         </span>
         {' · '}
         {t(languageNames[row.language as 'en' | 'zh'])}
       </p>
       <RoutingSummary routing={row.routing} clusters={clusters} />
-      {lastError ? <p className="break-all font-mono text-[12px]">{lastError}</p> : null}
+      {lastError ? <p className="break-all font-mono text-xs">{lastError}</p> : null}
       {lastError ? <ChannelAdvice kind={row.kind} answer={lastError} /> : null}
       {waiting > 0 ? (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({ en: `${waiting} waiting for retry`, zh: `${waiting} 条等待重试` })}
         </p>
       ) : null}
       {lost > 0 ? (
-        <p className="text-[13px]">
+        <p className="text-sm">
           {t({ en: `${lost} not delivered in the last 7 days`, zh: `最近 7 天有 ${lost} 条未能送达` })}
         </p>
       ) : null}
       {lastDeliveredAt ? (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({ en: 'Last sent', zh: '最近发送' })} {when.time(lastDeliveredAt)}
         </p>
       ) : null}

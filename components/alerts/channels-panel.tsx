@@ -106,7 +106,7 @@ function TestNotice({ name, kind, outcome }: { name: string; kind: ChannelRow['k
     : t({ en: `${name}: the test message could not be delivered.`, zh: `${name}：测试消息未被接收。` });
   return (
     <Notice kind={outcome.ok ? 'ok' : 'error'} title={title}>
-      <p className="break-all font-mono text-[13px]">
+      <p className="break-all font-mono text-sm">
         {outcome.answer} ({outcome.ms} ms)
       </p>
       <ChannelAdvice kind={kind} answer={outcome.answer} />

@@ -14,8 +14,8 @@ import { SeverityBadge } from './alert-cells';
 import { useRules } from './rule-texts';
 
 const link = 'text-accent underline';
-const facts = 'flex flex-wrap items-center gap-x-3 text-[13px] text-muted max-md:leading-9';
-const observed = 'whitespace-pre-line font-mono text-[12px] text-muted';
+const facts = 'flex flex-wrap items-center gap-x-3 text-sm text-muted max-md:leading-9';
+const observed = 'whitespace-pre-line font-mono text-xs text-muted';
 
 /** An alert's subject and rule. */
 function Origin({ alert: { link: to, rule, withheld, silenced } }: { alert: AlertRow }): ReactNode {
@@ -87,9 +87,9 @@ export function IncidentDetails({
       ) : null}
       <p className="font-medium">{t(title)}</p>
       <p className={observed}>{lead?.evidence}</p>
-      {remedy ? <p className="whitespace-pre-line text-[13px]">→ {t(remedy)}</p> : null}
+      {remedy ? <p className="whitespace-pre-line text-sm">→ {t(remedy)}</p> : null}
       {effect ? (
-        <p className="flex flex-wrap gap-x-3 text-[13px] text-muted">
+        <p className="flex flex-wrap gap-x-3 text-sm text-muted">
           {affectedTexts(affectedMs).map((text) => (
             <span key={text.en}>{t(text)}</span>
           ))}
@@ -104,7 +104,7 @@ export function IncidentDetails({
         {lead ? <Origin alert={lead} /> : null}
       </p>
       <details>
-        <summary className="py-1 text-[13px] text-accent">
+        <summary className="py-1 text-sm text-accent">
           {t({
             en: `Timeline and ${counted(alerts.length, 'alert')}`,
             zh: `时间线和 ${alerts.length} 条告警`,
@@ -112,7 +112,7 @@ export function IncidentDetails({
         </summary>
         <ol
           aria-label={t({ en: 'Timeline', zh: '时间线' })}
-          className="mb-2 space-y-1 border-line border-l-2 pl-3 text-[13px]"
+          className="mb-2 space-y-1 border-line border-l-2 pl-3 text-sm"
         >
           {timeline.map(({ at, text }) => (
             <li key={at + text.en} className="flex gap-x-3 max-lg:flex-col">

@@ -67,7 +67,7 @@ function IncidentRow({ incident, isFull, now, acknowledgeButton }: RowProps): Re
         <time
           dateTime={openedAt}
           title={when.time(openedAt)}
-          className={`text-[13px] text-muted ${isFull ? 'md:block' : 'md:max-xl:block'}`}
+          className={`text-sm text-muted ${isFull ? 'md:block' : 'md:max-xl:block'}`}
         >
           {t({ en: 'from ', zh: '始于 ' })}
           {closedAt ? <DayAndTime at={openedAt} /> : when.moment(Date.parse(openedAt), now)}

@@ -129,7 +129,7 @@ function PatternRow({ pattern, columns, children }: RowProps): ReactNode {
                 isRegex ? { en: 'Regular expression: ', zh: '正则表达式：' } : { en: 'Text: ', zh: '内容：' },
               )}
             </span>
-            <span className="break-all font-mono text-[13px]">{text}</span>
+            <span className="break-all font-mono text-sm">{text}</span>
           </p>
           {nodes.length > 0 ? <p>{t({ en: 'Nodes: ', zh: '节点：' }) + nodes.join(', ')}</p> : null}
           {escalates ? (
@@ -143,7 +143,7 @@ function PatternRow({ pattern, columns, children }: RowProps): ReactNode {
       <Td>
         {enabled ? <RuleSeverity severity={severity} /> : <EnabledBadge enabled={false} />}
         {enabled && escalates ? (
-          <span className="text-[13px] text-muted"> {t({ en: 'if repeated', zh: '反复出现时' })}</span>
+          <span className="text-sm text-muted"> {t({ en: 'if repeated', zh: '反复出现时' })}</span>
         ) : null}
       </Td>
       <Td>

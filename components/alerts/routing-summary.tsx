@@ -20,7 +20,7 @@ export function RoutingSummary({ routing, clusters }: { routing: Routing; cluste
     return <p>{text}</p>;
   };
   return (
-    <div className="text-[13px] text-muted empty:hidden">
+    <div className="text-sm text-muted empty:hidden">
       {only(routing.clusters, clusterChoices(clusters), {
         en: 'its clusters were removed',
         zh: '所选集群已移除',

@@ -46,7 +46,7 @@ export function RuleLine({ rule, thresholds, columns, edit, more }: Props): Reac
       details={
         <>
           <p className="max-w-3xl">{t(explanation)}</p>
-          <p className="text-[13px] text-muted">
+          <p className="text-sm text-muted">
             {t({
               en: `Raised after ${rule.forS} s, cleared after ${rule.clearS} s.`,
               zh: `告警延时 ${rule.forS} 秒，解除延时 ${rule.clearS} 秒。`,

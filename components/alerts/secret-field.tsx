@@ -33,7 +33,7 @@ export function SecretField({ label, help, field, stored, value, drop, onChange,
         help={[help, stored ? kept : ''].filter(Boolean).join(' ') || undefined}
       />
       {stored ? (
-        <label className="flex items-center gap-2 text-[13px]">
+        <label className="flex items-center gap-2 text-sm">
           <input type="checkbox" checked={drop} onChange={(e) => onDrop(e.target.checked)} />
           {t({ en: 'Remove the saved value', zh: '删除已保存的值' })}
         </label>

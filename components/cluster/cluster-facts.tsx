@@ -35,11 +35,11 @@ export default function ClusterFacts({ clusterId, installDir, https }: Props) {
         </Fact>
       ) : null}
       <Fact name={t({ en: 'Directory', zh: '安装目录' })}>
-        <span className="break-all font-mono text-[12px]">{installDir}</span>
+        <span className="break-all font-mono text-xs">{installDir}</span>
       </Fact>
       {node ? (
         <Fact name={t({ en: 'Address', zh: '地址' })}>
-          <span className="break-all font-mono text-[12px]">{`${node.host}:${node.port}`}</span>
+          <span className="break-all font-mono text-xs">{`${node.host}:${node.port}`}</span>
           <ConsoleLink clusterId={clusterId} node={node} https={https} />
         </Fact>
       ) : null}

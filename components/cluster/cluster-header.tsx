@@ -90,7 +90,7 @@ function NodeCount({ clusterId, live, planned }: { clusterId: string; live: Live
   return (
     <Link
       href={`/clusters/${clusterId}`}
-      className={tone === 'running' ? 'text-[13px] text-muted max-md:hidden' : 'flex'}
+      className={tone === 'running' ? 'text-sm text-muted max-md:hidden' : 'flex'}
     >
       {tone === 'running' ? words : <Badge tone={tone}>{words}</Badge>}
     </Link>

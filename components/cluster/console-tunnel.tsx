@@ -27,7 +27,7 @@ export async function ConsoleTunnel({ clusterId, alias, url, command, leader }: 
           })}
         </p>
         <p className="flex max-w-full items-center gap-1 rounded bg-raised py-1 pr-1 pl-3">
-          <code className="break-all font-mono text-[13px]">{command}</code>
+          <code className="break-all font-mono text-sm">{command}</code>
           <CopyButton text={command} />
         </p>
         <p>

@@ -19,7 +19,7 @@ export async function DraftSummary({ cluster }: { cluster: ClusterView }) {
           <tr key={alias}>
             <Td>{alias}</Td>
             <Td>{t(nodeRoleWords[role])}</Td>
-            <Td className="font-mono text-[13px]">{`${host}:${port}`}</Td>
+            <Td className="font-mono text-sm">{`${host}:${port}`}</Td>
           </tr>
         ))}
       </Table>

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 export function Fact({ name, children }: { name: string; children: ReactNode }) {
   return (
     <div className="flex items-center gap-1.5">
-      <dt className="whitespace-nowrap text-[13px] text-muted">{name}</dt>
+      <dt className="whitespace-nowrap text-sm text-muted">{name}</dt>
       <dd className="flex min-w-0 items-center gap-x-1.5 max-md:flex-wrap">{children}</dd>
     </div>
   );

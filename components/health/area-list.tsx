@@ -24,7 +24,7 @@ export function AreaList({ health: { areas } }: { health: Health }): ReactNode {
         {areas.map(({ area, at, level: worst }) => (
           <div key={area} className="flex items-center justify-between gap-2">
             <dt>{t(areaWords[area])}</dt>
-            <dd className="flex items-center gap-2 text-[12px] text-muted">
+            <dd className="flex items-center gap-2 text-xs text-muted">
               {at ? <Time at={at} /> : null}
               <Badge tone={healthTones[worst ?? 'healthy']}>
                 {t(worst ? levelWords[worst] : { en: 'Good', zh: '正常' })}

@@ -27,13 +27,11 @@ function Statement({ same, title }: { same: Evidence[]; title: string }): ReactN
     <p>
       {text === title ? null : <span className="mr-2">{text} </span>}
       {subjects.map(({ subject, href }) => (
-        <Link key={subject} href={href} className="mr-2 inline-block font-mono text-[13px] underline">
+        <Link key={subject} href={href} className="mr-2 inline-block font-mono text-sm underline">
           {t(subjectLabel(subject))}
         </Link>
       ))}
-      {seen ? (
-        <span className="block whitespace-pre-line font-mono text-[12px] text-muted">{seen}</span>
-      ) : null}
+      {seen ? <span className="block whitespace-pre-line font-mono text-xs text-muted">{seen}</span> : null}
     </p>
   );
 }
@@ -57,7 +55,7 @@ function Statements({
       {[...new Set(remedies(groups))]
         .filter((remedy) => !remedies(known).includes(remedy))
         .map((remedy) => (
-          <p key={remedy} className="whitespace-pre-wrap text-[13px]">
+          <p key={remedy} className="whitespace-pre-wrap text-sm">
             → {remedy}
           </p>
         ))}
@@ -104,7 +102,7 @@ export function EntryRow({
           <Statements groups={first} title={title} />
           {rest.length > 0 ? (
             <details>
-              <summary className="cursor-pointer text-[13px] text-accent">
+              <summary className="cursor-pointer text-sm text-accent">
                 {t({ en: `${rest.length} more`, zh: `另有 ${rest.length} 项` })}
               </summary>
               <Statements groups={rest} title={title} known={first} />
@@ -121,7 +119,7 @@ export function EntryRow({
               })}
             </p>
           ) : null}
-          <p className="flex flex-wrap gap-x-3 text-[12px] text-muted">
+          <p className="flex flex-wrap gap-x-3 text-xs text-muted">
             {level === 'unknown' ? null : <span>{t(areaWords[area])}</span>}
             {times.length > 0 ? (
               <span>

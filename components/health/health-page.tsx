@@ -36,7 +36,7 @@ export function HealthPage({ clusterId, mayOperate, children }: Props): ReactNod
     const title = t({ en: `Affected checks (${own.length})`, zh: `受影响的检查（${own.length}）` });
     return own.length > 0 ? (
       <details>
-        <summary className="cursor-pointer text-[13px] text-accent">{title}</summary>
+        <summary className="cursor-pointer text-sm text-accent">{title}</summary>
         {rows(title, own)}
       </details>
     ) : null;

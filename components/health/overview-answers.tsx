@@ -50,7 +50,7 @@ function LastRow({ health, omitted }: { health: Health; omitted: number }): Reac
   if (chores.length + rest.length === 0) return null;
   const title = t({ en: 'Finish setting up', zh: '待完成的设置' });
   return (
-    <div className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1 text-[13px]">
+    <div className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1 text-sm">
       {chores.length > 0 ? (
         <>
           <span className="text-muted">{title}</span>

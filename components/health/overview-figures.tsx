@@ -30,7 +30,7 @@ interface TileProps {
 }
 
 const tile = 'flex min-w-0 grow basis-[30%] xl:basis-0 flex-col gap-0.5 bg-panel px-3 py-1 xl:py-2.5';
-const small = 'truncate text-[12px] text-muted';
+const small = 'truncate text-xs text-muted';
 
 const inks: Partial<Record<Tone, string>> = { attention: 'text-attention', failed: 'text-failed' };
 

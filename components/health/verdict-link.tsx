@@ -56,7 +56,7 @@ export default function VerdictLink({ clusterId, initial, inRun }: Props): React
       ) : null}
       {beside && isCritical ? <Badge tone="failed">{t(beside)}</Badge> : null}
       {beside && !isCritical ? (
-        <span className="whitespace-nowrap text-[13px] text-muted underline">{t(beside)}</span>
+        <span className="whitespace-nowrap text-sm text-muted underline">{t(beside)}</span>
       ) : null}
     </Link>
   );

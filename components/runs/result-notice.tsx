@@ -77,7 +77,7 @@ export function ResultNotice(props: Props): ReactNode {
       <ul className="empty:hidden">
         {tables.shown.map(({ database, name, rows }) => (
           <li key={`${database}/${name}`} className="wrap-anywhere">
-            <Link className="font-mono text-[13px] underline" href={tablePath(clusterId, { database, name })}>
+            <Link className="font-mono text-sm underline" href={tablePath(clusterId, { database, name })}>
               {database}/{name}
             </Link>
             {rows === undefined ? null : t({ en: ` · rows: ${grouped(rows)}`, zh: ` · ${grouped(rows)} 行` })}

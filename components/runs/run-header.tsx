@@ -44,7 +44,7 @@ export function RunHeader({ run, now, isPage, actions }: Props): ReactNode {
           >
             {t(run.title)} <Badge tone={tone}>{t(text)}</Badge>
           </Heading>
-          <p className="text-[13px] text-muted">
+          <p className="text-sm text-muted">
             {isPage ? (
               <>
                 <Link className="text-accent underline" href={`/clusters/${run.clusterId}`}>

@@ -49,7 +49,7 @@ function PhaseBar({ phases, brief }: { phases: Phase[]; brief: boolean }): React
             <div className="h-1.5 rounded" style={{ background: `var(--${isPending ? 'line' : tone})` }} />
             <p
               className={cx(
-                brief ? 'sr-only' : 'mt-1 flex items-center gap-1 text-[12px]',
+                brief ? 'sr-only' : 'mt-1 flex items-center gap-1 text-xs',
                 isPending && 'text-muted',
               )}
             >
@@ -67,7 +67,7 @@ function PhaseBar({ phases, brief }: { phases: Phase[]; brief: boolean }): React
 function Version({ version, run }: { version: HostVersion; run: RunView }): ReactNode {
   const t = useT();
   return (
-    <span className="text-[13px] text-muted" title={t({ en: 'Binaries on disk', zh: '磁盘上的程序' })}>
+    <span className="text-sm text-muted" title={t({ en: 'Binaries on disk', zh: '磁盘上的程序' })}>
       {versionNow(version, run.stages) ?? t({ en: 'partly replaced', zh: '部分已替换' })}
     </span>
   );

@@ -37,7 +37,7 @@ export function RunLog({ lines, run, stepKey, onClear }: Props) {
   return (
     <>
       {stepKey ? (
-        <p className="flex items-center gap-2 border-line border-b px-4 py-1.5 text-[13px]">
+        <p className="flex items-center gap-2 border-line border-b px-4 py-1.5 text-sm">
           {t({ en: 'Show only', zh: '仅显示' })}:{' '}
           {t(steps.get(stepKey)?.title ?? { en: stepKey, zh: stepKey })} {steps.get(stepKey)?.host}
           <Button small kind="quiet" onClick={onClear}>
@@ -51,7 +51,7 @@ export function RunLog({ lines, run, stepKey, onClear }: Props) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
         tabIndex={0}
         aria-label={t({ en: 'Run log', zh: '任务日志' })}
-        className="h-80 overflow-auto px-4 py-2 font-mono text-[12px] leading-5"
+        className="h-80 overflow-auto px-4 py-2 font-mono text-xs leading-5"
         onScroll={(event) => {
           const { scrollTop, scrollHeight, clientHeight } = event.currentTarget;
           setFollowing(scrollHeight - scrollTop - clientHeight < 40);

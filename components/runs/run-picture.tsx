@@ -53,7 +53,7 @@ export default function RunPicture({ run, layout }: { run: RunView; layout: RunL
           <>
             <span className="truncate">{alias}</span>
             {isLeader ? <Crown aria-label="leader" className="size-3.5" /> : null}
-            <Badge tone={tone} className="live ml-auto bg-transparent! px-0! text-[12px]!">
+            <Badge tone={tone} className="live ml-auto bg-transparent! px-0! text-xs!">
               {t(text)}
             </Badge>
           </>

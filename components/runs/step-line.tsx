@@ -35,7 +35,7 @@ export function CurrentStep({
   const silence = lastOutputAt ? now - Date.parse(lastOutputAt) : 0;
   const said = last && t({ en: last.text, zh: last.zh ?? last.text });
   return (
-    <div data-step={step.key} className="text-[13px]">
+    <div data-step={step.key} className="text-sm">
       <p className="flex flex-wrap gap-x-2">
         <span className="font-medium">{t(step.title)}</span>
         {host ? <span className="font-mono text-muted">{step.host}</span> : null}
@@ -88,7 +88,7 @@ export function StepRow({ step, now, host, isChosen, onChoose }: RowProps): Reac
         aria-pressed={isChosen}
         onClick={() => onChoose(step.key)}
         className={cx(
-          'flex w-full flex-wrap items-center gap-x-2 rounded border px-1 py-0.5 text-left text-[13px] hover:bg-raised',
+          'flex w-full flex-wrap items-center gap-x-2 rounded border px-1 py-0.5 text-left text-sm hover:bg-raised',
           isChosen ? 'border-accent' : 'border-transparent',
         )}
       >

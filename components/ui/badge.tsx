@@ -34,7 +34,7 @@ export function Badge({ tone = 'plain', children, className }: Props) {
   return (
     <span
       className={cx(
-        'inline-flex items-center gap-1 rounded px-1.5 py-px text-[13px] whitespace-nowrap max-md:in-data-stack:whitespace-normal',
+        'inline-flex items-center gap-1 rounded px-1.5 py-px text-sm whitespace-nowrap max-md:in-data-stack:whitespace-normal',
         checks[tone],
         className,
       )}

@@ -18,7 +18,7 @@ export function buttonClass(kind: ButtonKind = 'plain', small = false): string {
   return cx(
     'touch inline-flex items-center justify-center gap-1.5 rounded border font-medium whitespace-nowrap transition-colors',
     'disabled:opacity-50 disabled:cursor-not-allowed max-md:max-w-full max-md:whitespace-normal',
-    small ? 'h-7 px-2 text-[13px]' : 'h-8 px-3',
+    small ? 'h-7 px-2 text-sm' : 'h-8 px-3',
     checks[kind],
   );
 }

@@ -8,7 +8,7 @@ import type { Text } from '@/lib/core/text';
 export function DetailList({ rows }: { rows: [Text, ReactNode][] }): ReactNode {
   const t = useT();
   return (
-    <dl className="grid gap-x-4 gap-y-0.5 text-[13px] md:grid-cols-[max-content_minmax(0,1fr)]">
+    <dl className="grid gap-x-4 gap-y-0.5 text-sm md:grid-cols-[max-content_minmax(0,1fr)]">
       {rows
         .filter(([, value]) => value)
         .map(([label, value]) => (

@@ -30,12 +30,12 @@ export function DiffView({ lines, label, short }: Props): ReactNode {
   const t = useT();
   const [isWhole, setWhole] = useState(false);
   if (!lines.some(isChange))
-    return <p className="p-2 text-[13px] text-muted">{t({ en: 'No difference.', zh: '没有差异。' })}</p>;
+    return <p className="p-2 text-sm text-muted">{t({ en: 'No difference.', zh: '没有差异。' })}</p>;
   const isLong = short && lines.length > SHORT_LINES;
   const shown = isLong && !isWhole ? lines.filter(isChange).slice(0, SHORT_LINES) : lines;
   return (
     <section aria-label={label} className="p-2">
-      <pre className="wrap-anywhere whitespace-pre-wrap font-mono text-[12px]">
+      <pre className="wrap-anywhere whitespace-pre-wrap font-mono text-xs">
         {shown.map((line, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: lines of a comparison have no identity but their place
           <span key={i} className={cx('-indent-[2ch] block pl-[2ch]', inks[line.op])}>

@@ -29,7 +29,7 @@ export function Differences({
       .filter(Boolean)
       .join('\n') || t({ en: 'none', zh: '无' });
   return (
-    <table className="w-full table-fixed text-[13px]">
+    <table className="w-full table-fixed text-sm">
       <thead>
         <tr>
           {[{ en: 'Field', zh: '项目' }, ...heads].map((head) => (

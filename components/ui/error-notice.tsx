@@ -43,7 +43,7 @@ export function useUnavailable(): ShownError | undefined {
 type Kind = 'error' | 'warning';
 
 const LINES = 12;
-const evidence = 'mt-1 overflow-x-auto whitespace-pre-wrap font-mono text-[13px]';
+const evidence = 'mt-1 overflow-x-auto whitespace-pre-wrap font-mono text-sm';
 
 /** Evidence can have a thousand lines, which would push the remedy out of sight. */
 function Evidence({ seen }: { seen: string }): ReactNode {
@@ -69,7 +69,7 @@ function Whole({ error, kind }: { error: ShownError; kind: Kind }): ReactNode {
       {error.seen ? <Evidence seen={error.seen} /> : null}
       {error.remedy ? <p className="mt-1">{t(error.remedy)}</p> : null}
       {error.conflict ? <Conflict {...error.conflict} retry={error.retry} /> : null}
-      <p className="mt-1 font-mono text-[12px] text-muted">
+      <p className="mt-1 font-mono text-xs text-muted">
         <CodeLink code={error.code} />
       </p>
     </Notice>

@@ -28,7 +28,7 @@ type Ties = { id: string; 'data-field'?: string; 'aria-describedby'?: string; 'a
 
 function FieldError({ id, children }: { id: string; children: ReactNode }): ReactNode {
   return (
-    <p id={id} className="text-[13px] text-failed" aria-live="polite">
+    <p id={id} className="text-sm text-failed" aria-live="polite">
       {children}
     </p>
   );
@@ -61,7 +61,7 @@ export function useField<P extends FieldProps>(
         ...rest,
       })}
       {help ? (
-        <p id={`${id}-help`} className="text-[13px] text-muted">
+        <p id={`${id}-help`} className="text-sm text-muted">
           {help}
         </p>
       ) : null}
@@ -84,14 +84,14 @@ export function withSecretValue({ value, ...props }: ComponentProps<'input'>): C
 }
 
 export function TextField({ mono, ...props }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
-  const refresh = cx(controlClass, mono && 'font-mono text-[13px]');
+  const refresh = cx(controlClass, mono && 'font-mono text-sm');
   return useField(props, (control) => (
     <input className={refresh} {...(props.type === 'password' ? withSecretValue(control) : control)} />
   ));
 }
 
 export function TextAreaField({ mono, ...props }: TextProps & TextareaHTMLAttributes<HTMLTextAreaElement>) {
-  const refresh = cx(controlClass, 'h-auto py-1.5', mono && 'font-mono text-[13px]');
+  const refresh = cx(controlClass, 'h-auto py-1.5', mono && 'font-mono text-sm');
   return useField(props, (control) => <textarea className={refresh} {...control} />);
 }
 

@@ -72,13 +72,13 @@ export function FindingList({ findings, ...controls }: Props): ReactNode {
         const more = (
           <>
             {finding.seen ? (
-              <p className="whitespace-pre-line wrap-anywhere font-mono text-[12px] text-muted">
+              <p className="whitespace-pre-line wrap-anywhere font-mono text-xs text-muted">
                 {withLinks(finding.seen)}
               </p>
             ) : null}
-            {finding.why ? <p className="text-[13px] text-muted">{t(finding.why)}</p> : null}
-            {finding.remedy ? <p className="whitespace-pre-line text-[13px]">→ {t(finding.remedy)}</p> : null}
-            <p className="font-mono text-[12px] text-muted">
+            {finding.why ? <p className="text-sm text-muted">{t(finding.why)}</p> : null}
+            {finding.remedy ? <p className="whitespace-pre-line text-sm">→ {t(finding.remedy)}</p> : null}
+            <p className="font-mono text-xs text-muted">
               <CodeLink code={finding.rule} />
               {where ? ` · ${where}` : ''}
             </p>

@@ -21,7 +21,7 @@ export function Fold({ title, hint, open, children }: Props): ReactNode {
     >
       <summary className="py-0.5">
         <span className="font-medium">{title}</span>
-        {hint ? <span className="ml-2 text-[13px] text-muted">{hint}</span> : null}
+        {hint ? <span className="ml-2 text-sm text-muted">{hint}</span> : null}
       </summary>
       <div className="flex flex-col gap-3 pt-2">{children}</div>
     </details>

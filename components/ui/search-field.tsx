@@ -15,7 +15,7 @@ export function SearchField({ value, onChange, label }: Props): ReactNode {
       <Search aria-hidden className="-translate-y-1/2 absolute top-1/2 left-2 size-4 text-muted" />
       <input
         type="search"
-        className="h-7 w-64 max-w-full scroll-mt-28 rounded border border-line-strong bg-panel pr-2 pl-7 font-normal font-sans text-[13px] text-ink placeholder:text-muted"
+        className="h-7 w-64 max-w-full scroll-mt-28 rounded border border-line-strong bg-panel pr-2 pl-7 font-normal font-sans text-sm text-ink placeholder:text-muted"
         aria-label={label}
         placeholder={label}
         value={value}

@@ -39,7 +39,7 @@ export function Th({ className, ...rest }: ThHTMLAttributes<HTMLTableCellElement
     <th
       scope="col"
       className={cx(
-        'border-line border-b bg-raised px-3 py-1.5 font-medium text-[13px] text-muted whitespace-nowrap',
+        'border-line border-b bg-raised px-3 py-1.5 font-medium text-sm text-muted whitespace-nowrap',
         className,
       )}
       {...rest}

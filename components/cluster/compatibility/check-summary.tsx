@@ -61,11 +61,11 @@ export function CheckSummary({ clusterId, last, verdict, hasReport, warnings, ma
       <div className="flex flex-col gap-2 px-4 py-3">
         {verdict ? <p className="font-semibold text-base">{t(verdict)}</p> : null}
         {last ? (
-          <p className="text-[13px] text-muted">
+          <p className="text-sm text-muted">
             {t({ en: 'Last checked: ', zh: '上次检查：' })}
             <Time at={last.checkedAt} />
             {last.nodes.map(({ alias, version }) => (
-              <span key={alias} className="ml-3 font-mono text-[13px]">
+              <span key={alias} className="ml-3 font-mono text-sm">
                 {alias} {version}
               </span>
             ))}

@@ -66,8 +66,8 @@ function Rows({
     <Table label={label} heads={heads.map(t)}>
       {results.map((result) => (
         <tr key={`${result.name} ${result.node}`}>
-          <Td className="font-mono text-[13px]">{result.name}</Td>
-          <Td className="font-mono text-[13px]">{result.node}</Td>
+          <Td className="font-mono text-sm">{result.name}</Td>
+          <Td className="font-mono text-sm">{result.node}</Td>
           <Td>
             <Outcome result={result} t={t} />
           </Td>

@@ -37,18 +37,18 @@ function Role({ result, t }: { result: RoleResult; t: Translate }) {
       hint={<Badge tone={tone}>{t(describeRole(result))}</Badge>}
     >
       {error ? (
-        <p className="break-words px-4 py-3 font-mono text-[13px]">{errorLine(error)}</p>
+        <p className="break-words px-4 py-3 font-mono text-sm">{errorLine(error)}</p>
       ) : (
         <Table label={title} heads={heads.map(t)}>
           {queries
             .toSorted((a, b) => rank(a) - rank(b))
             .map((query) => (
               <tr key={query.name}>
-                <Td className="font-mono text-[13px]">{query.name}</Td>
+                <Td className="font-mono text-sm">{query.name}</Td>
                 <Td>
                   {t(describeOutcome(query))}
                   {query.error ? (
-                    <p className="font-mono text-[13px] text-muted">{errorLine(query.error)}</p>
+                    <p className="font-mono text-sm text-muted">{errorLine(query.error)}</p>
                   ) : null}
                 </Td>
                 <Td className="whitespace-nowrap">{query.ms === undefined ? null : `${query.ms} ms`}</Td>
@@ -67,7 +67,7 @@ export function QueryPanel({ report, t }: { report: QueryReport | undefined; t: 
       title={t({ en: 'Read-only queries', zh: '只读查询' })}
       actions={
         report ? (
-          <span className="text-[13px] text-muted">
+          <span className="text-sm text-muted">
             {t({ en: 'Last run: ', zh: '上次执行：' })}
             <Time at={report.checkedAt} />
           </span>

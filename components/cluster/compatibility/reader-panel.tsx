@@ -77,10 +77,10 @@ export function ReaderPanel({ clusterId, tests, mayTest }: Props) {
                 .map(({ reader, state, seen }) => (
                   <tr key={reader}>
                     <Td>{t(readers[reader].title)}</Td>
-                    <Td className="font-mono text-[13px]">{readers[reader].call}</Td>
+                    <Td className="font-mono text-sm">{readers[reader].call}</Td>
                     <Td>
                       <Badge tone={tones[state]}>{t(readerStateWords[state])}</Badge>
-                      {seen ? <p className="break-words font-mono text-[13px] text-muted">{seen}</p> : null}
+                      {seen ? <p className="break-words font-mono text-sm text-muted">{seen}</p> : null}
                     </Td>
                   </tr>
                 ))}

@@ -40,7 +40,7 @@ function Waiver({ waiver, clusterId, mayRevoke }: Props & { waiver: WaiverView }
           </Badge>
         </p>
         <p>{t(givesUp)}</p>
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {version ? `DolphinDB ${version}` : t({ en: 'Unknown version', zh: '版本未知' })}
           {' · '}
           {t(actorName(createdBy))}

@@ -37,7 +37,7 @@ function Details({ of }: { of: Transport | undefined }) {
           zh: `${of.subject}，颁发者 ${of.issuer}，有效期至 ${until}`,
         })}
       </div>
-      <code className="break-all text-[12px] text-muted">{of.fingerprint}</code>
+      <code className="break-all text-xs text-muted">{of.fingerprint}</code>
     </>
   );
 }
@@ -155,7 +155,7 @@ export function CertificatesPanel({ rows, mayAccept }: Props) {
               columns={heads.length}
               details={<Details of={row.offered ?? row.trusted} />}
             >
-              <Td className="font-mono text-[13px]">{row.site}</Td>
+              <Td className="font-mono text-sm">{row.site}</Td>
               <Td label={t({ en: 'Valid until', zh: '有效期至' })}>{endOf(row.offered ?? row.trusted)}</Td>
               <Td>
                 <div className="flex items-center gap-2 whitespace-nowrap">

@@ -140,7 +140,7 @@ export function RejectedLoginNotice({ login, title, userRole }: RejectedLoginPro
         }
       >
         <p>{t(paused[kind])}</p>
-        <p className="break-words text-[13px]">
+        <p className="break-words text-sm">
           <Time at={at} /> · <code>{seen}</code>
         </p>
       </Notice>

@@ -101,13 +101,13 @@ export default function SearchDialog({ typed, onClose }: { typed: string; onClos
             >
               <span className="min-w-0 flex-1 break-words">
                 <span className="mr-1">{t(hit.title)}</span>{' '}
-                <span className="inline-block max-w-full text-[13px] text-muted">{hit.detail}</span>
+                <span className="inline-block max-w-full text-sm text-muted">{hit.detail}</span>
               </span>
-              <span className="text-[12px] text-muted">{t(kindWords[hit.kind])}</span>
+              <span className="text-xs text-muted">{t(kindWords[hit.kind])}</span>
             </Link>
           ))}
         </div>
-        <div role="status" className="text-[13px] text-muted">
+        <div role="status" className="text-sm text-muted">
           {error ? null : <p>{t(result ? countWords(result) : { en: 'Searching…', zh: '正在搜索…' })}</p>}
           {result?.unlisted.length ? (
             <p className="text-attention">{t(unlistedWords(result.unlisted))}</p>

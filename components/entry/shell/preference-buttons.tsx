@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { buttonClass } from '@/components/ui/button';
 import { remember, useLocale, useT, useZone } from '@/lib/core/i18n/client';
 
-const look = `${buttonClass('quiet', true)} rail:px-0.5 rail:w-full rail:text-[11px]`;
+const look = `${buttonClass('quiet', true)} rail:px-0.5 rail:w-full rail:text-2xs`;
 
 /** Such as `GMT+8`. */
 const offsetOf = (timeZone: string) =>
@@ -30,7 +30,7 @@ export function PreferenceButtons({ children }: { children: ReactNode }) {
     remember('deck-theme', next);
   };
   return (
-    <div className="flex flex-wrap items-center gap-1.5 rail:flex-col rail:text-[12px]">
+    <div className="flex flex-wrap items-center gap-1.5 rail:flex-col rail:text-xs">
       <button type="button" className={look} onClick={switchLocale} lang={locale === 'zh' ? 'en' : 'zh-CN'}>
         {locale === 'zh' ? 'English' : '中文'}
       </button>
@@ -43,7 +43,7 @@ export function PreferenceButtons({ children }: { children: ReactNode }) {
         {children}
       </button>
       <span
-        className="ml-auto rail:ml-0 rail:text-[10px] text-[12px] text-muted"
+        className="ml-auto rail:ml-0 rail:text-2xs text-xs text-muted"
         title={t({ en: `Times are shown in ${zone}`, zh: `时间按 ${zone} 显示` })}
       >
         {offsetOf(zone)}

@@ -47,13 +47,13 @@ export async function Sidebar({ access, children }: { access: Access; children: 
         <Mark size={28} />
         <span className="rail:hidden whitespace-nowrap font-semibold text-base leading-tight">
           DolphinDB Deck{' '}
-          <span className="block font-normal text-[12px] text-muted max-md:hidden">v{deckVersion}</span>
+          <span className="block font-normal text-xs text-muted max-md:hidden">v{deckVersion}</span>
         </span>
       </p>
       <SearchButton>
         <Search aria-hidden className="size-4 shrink-0" />
         <span className="max-lg:sr-only">{t({ en: 'Search', zh: '搜索' })}</span>
-        <kbd className="ml-auto font-sans text-[12px] max-lg:hidden">Ctrl K</kbd>
+        <kbd className="ml-auto font-sans text-xs max-lg:hidden">Ctrl K</kbd>
       </SearchButton>
       <PhoneMenu label={t({ en: 'Menu', zh: '菜单' })}>
         <Nav sections={navigation(access, t)} icons={icons} />

@@ -16,7 +16,7 @@ export async function UserMenu({ name, role, signOut }: Props) {
     <SignOutForm signOut={signOut} className="flex items-center justify-between rail:justify-center gap-2">
       <div className="rail:sr-only min-w-0">
         <p className="truncate font-medium">{name}</p>
-        <p className="text-[13px] text-muted">{t(role)}</p>
+        <p className="text-sm text-muted">{t(role)}</p>
       </div>
       <button
         type="submit"

@@ -104,7 +104,7 @@ export function NextStepBox({ clusterId, step, mayOperate }: Props): ReactNode {
             {otherwise && step.kind === 'task' && step.task === 'bring-host-back' ? (
               // Giving a host up is the last resort, so it must not look like an equal choice.
               <details>
-                <summary className="text-[13px]">
+                <summary className="text-sm">
                   {t({ en: 'If that is not possible', zh: '如果无法恢复' })}
                 </summary>
                 {otherwise}

@@ -42,7 +42,7 @@ export function OutageNote({ clusterId, problem }: { clusterId: string; problem:
   const { alias, remedy, run, lines } = outage;
   const logs = nodes.slice(0, NAMED).map((node) => encodeURIComponent(node.alias));
   return (
-    <div className="text-[13px] text-muted">
+    <div className="text-sm text-muted">
       <p>
         <OutageWords problem={problem} /> {remedy ? t(remedy) : null}
         {run ? (
@@ -57,7 +57,7 @@ export function OutageNote({ clusterId, problem }: { clusterId: string; problem:
       {lines.length > 0 && !run ? (
         <details>
           <summary>{t({ en: `Last lines of ${alias}`, zh: `${alias} 的最后几行日志` })}</summary>
-          <pre className="mt-1 overflow-x-auto rounded bg-raised p-2 font-mono text-[12px]">
+          <pre className="mt-1 overflow-x-auto rounded bg-raised p-2 font-mono text-xs">
             {lines.join('\n')}
           </pre>
         </details>

@@ -33,7 +33,7 @@ export function ReportEntry({ entry, t, time }: Props): ReactNode {
         return (
           <p key={key}>
             {text === t(title) ? null : `${text} `}
-            <span className="font-mono text-[12px] text-muted">
+            <span className="font-mono text-xs text-muted">
               {[subjects.join(', '), same[0].seen].filter(Boolean).join(' · ')}
             </span>
           </p>
@@ -43,7 +43,7 @@ export function ReportEntry({ entry, t, time }: Props): ReactNode {
         <p>{t({ en: `Not listed: ${omitted} more.`, zh: `另有 ${omitted} 项未列出。` })}</p>
       ) : null}
       {[...remedies].map((remedy) => (
-        <p key={remedy} className="whitespace-pre-wrap text-[13px]">
+        <p key={remedy} className="whitespace-pre-wrap text-sm">
           → {remedy}
         </p>
       ))}
@@ -55,7 +55,7 @@ export function ReportEntry({ entry, t, time }: Props): ReactNode {
           })}
         </p>
       ) : null}
-      <p className="text-[12px] text-muted">
+      <p className="text-xs text-muted">
         {t(areaWords[area])}
         {times.length > 0 ? ` · ${time(Math.min(...times))}` : null}
       </p>

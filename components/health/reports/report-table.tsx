@@ -44,13 +44,13 @@ export function ReportTable({ view: { clusterId, rows, page, hasOlder } }: { vie
               >
                 <Time at={row.at} exact />
               </Link>{' '}
-              <span className="text-[13px] text-muted">
+              <span className="text-sm text-muted">
                 {row.createdBy ?? t({ en: 'Scheduled', zh: '定时生成' })}
               </span>
             </Td>
             <Td phone="wide">
               <Badge tone={healthTones[row.verdict]}>{t(verdictWords[row.verdict])}</Badge>{' '}
-              <span className="text-[13px] text-muted">{t(countWords(row))}</span>
+              <span className="text-sm text-muted">{t(countWords(row))}</span>
             </Td>
             <Td>{t(row.changes)}</Td>
             <Td phone="wide">

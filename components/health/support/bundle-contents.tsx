@@ -74,7 +74,7 @@ export function BundleContents({ clusterId, bundle, onChange }: Props) {
             <ul className="wrap-anywhere flex flex-col gap-1">
               {[...groupBy(gaps, ({ reason }) => t(reason))].map(([reason, same]) => (
                 <li key={reason}>
-                  <div className="font-mono text-[13px]">{same.map(({ path }) => path).join(', ')}</div>
+                  <div className="font-mono text-sm">{same.map(({ path }) => path).join(', ')}</div>
                   {reason}
                 </li>
               ))}
@@ -93,7 +93,7 @@ export function BundleContents({ clusterId, bundle, onChange }: Props) {
                 <Td>
                   <button
                     type="button"
-                    className="wrap-anywhere text-left font-mono text-[13px] text-accent underline"
+                    className="wrap-anywhere text-left font-mono text-sm text-accent underline"
                     onClick={() => setShown(path)}
                   >
                     {path}

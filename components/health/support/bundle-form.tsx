@@ -131,7 +131,7 @@ export function BundleForm({ clusterId, aliases, node, state, onChange }: Props)
           >
             {t(state === 'ready' ? { en: 'Collect again', zh: '重新收集' } : { en: 'Collect', zh: '收集' })}
           </Button>
-          <span className="text-[13px] text-muted">
+          <span className="text-sm text-muted">
             {blocked ||
               t({
                 en: `At most ${formatBytes(limits.logBytes)} per log and ${formatBytes(limits.allLogsBytes)} for all logs. The newest entries are kept.`,

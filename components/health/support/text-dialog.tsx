@@ -51,7 +51,7 @@ export function TextDialog({ title, request, input, onClose }: Props) {
             wrap="off"
             aria-label={title}
             value={data.text}
-            className="h-[60vh] w-full rounded border border-line bg-raised p-2 font-mono text-[13px]"
+            className="h-[60vh] w-full rounded border border-line bg-raised p-2 font-mono text-sm"
           />
         ) : null}
         {isFetching ? <Spinner label={t({ en: 'Loading…', zh: '正在加载…' })} /> : null}

@@ -45,13 +45,13 @@ export function EnrolForm({ offer, replaces, enrol, done }: Props) {
         <path d={qr.path} fill="#000" />
       </svg>
       <div>
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: 'Or type this setup key into your authenticator app:',
             zh: '也可以在应用中输入以下密钥：',
           })}
         </p>
-        <p className="flex items-center gap-1 font-mono text-[13px]">
+        <p className="flex items-center gap-1 font-mono text-sm">
           <span data-testid="authenticator-key">{key.replace(/.{4}(?!$)/g, '$& ')}</span>
           <CopyButton text={key} />
         </p>

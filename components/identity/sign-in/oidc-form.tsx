@@ -39,11 +39,11 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
             <div className="grid grid-cols-2 gap-3 p-4">
               <div className="col-span-full">
                 <p className="font-medium">{t({ en: 'Redirect URI', zh: '回调地址' })}</p>
-                <p className="flex items-center gap-1 font-mono text-[13px]">
+                <p className="flex items-center gap-1 font-mono text-sm">
                   {redirectUri}
                   <CopyButton text={redirectUri} />
                 </p>
-                <p className="text-[13px] text-muted">
+                <p className="text-sm text-muted">
                   {t({
                     en: 'Register this redirect URI with the identity provider. If the URI does not start with the address at which users open Deck, correct the DECK_URL environment variable first.',
                     zh: '请在身份提供方登记此回调地址。如果它不是以用户访问 Deck 的地址开头，请先更正环境变量 DECK_URL。',
@@ -105,7 +105,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 <CheckboxField checked={config.askConsent} onChange={(askConsent) => set({ askConsent })}>
                   {t({ en: 'Ask for consent at every sign-in', zh: '每次登录时请求用户授权' })}
                 </CheckboxField>
-                <p className="text-[13px] text-muted">
+                <p className="text-sm text-muted">
                   {t({
                     en: 'Some identity providers issue a refresh token only if the user is asked for consent at sign-in. Turn this option off for Microsoft Entra ID.',
                     zh: '部分身份提供方仅在用户授权后才签发刷新令牌。使用 Microsoft Entra ID 时请关闭此项。',

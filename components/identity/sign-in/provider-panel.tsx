@@ -47,7 +47,7 @@ export function ProviderPanel({ id, view, address }: Props) {
     >
       <div className="flex flex-col gap-3 p-4">
         <p className="text-muted">{t(purposes[id])}</p>
-        {address ? <p className="break-all font-mono text-[13px]">{address}</p> : null}
+        {address ? <p className="break-all font-mono text-sm">{address}</p> : null}
         {isOn && view.checkedAt ? (
           <p>
             {failure

@@ -21,7 +21,7 @@ export function RecoveryCodes({ codes, done }: { codes: string[]; done: () => vo
       </Notice>
       <ul
         aria-label={t({ en: 'Recovery codes', zh: '恢复码' })}
-        className="grid grid-cols-[repeat(auto-fit,minmax(20ch,1fr))] gap-1 font-mono text-[13px]"
+        className="grid grid-cols-[repeat(auto-fit,minmax(20ch,1fr))] gap-1 font-mono text-sm"
       >
         {codes.map((code) => (
           <li key={code}>{code}</li>

@@ -53,11 +53,9 @@ export function SignInUsers({ rows, ownId }: Props) {
             <Td>{t(methodNames[row.source])}</Td>
             <Td>
               <Badge tone={tones[row.state]}>{t(states[row.state])}</Badge>
-              {row.reason ? (
-                <p className="whitespace-normal text-[13px] text-muted">{t(row.reason)}</p>
-              ) : null}
+              {row.reason ? <p className="whitespace-normal text-sm text-muted">{t(row.reason)}</p> : null}
               {row.revokeAt ? (
-                <p className="text-[13px] text-muted">
+                <p className="text-sm text-muted">
                   {t({ en: 'API tokens will be revoked: ', zh: 'API 令牌吊销时间：' })}
                   <Time at={row.revokeAt} exact />
                 </p>

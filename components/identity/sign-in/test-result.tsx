@@ -33,7 +33,7 @@ export function TestResult({ report, addGroup }: { report: TestReport; addGroup:
           <p className="font-medium">
             {t({ en: `Groups of this user: ${groups.length}`, zh: `该用户所属的组：${groups.length} 个` })}
           </p>
-          <ul className="max-h-60 overflow-y-auto font-mono text-[13px]">
+          <ul className="max-h-60 overflow-y-auto font-mono text-sm">
             {groups.map((group) => (
               <li key={group} className="flex items-center gap-1 break-all">
                 <IconButton

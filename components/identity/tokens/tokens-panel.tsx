@@ -168,7 +168,7 @@ function NewSecret({ secret, done }: { secret: string; done: () => void }) {
           zh: '请立即复制令牌，之后将无法再次查看。',
         })}
       </p>
-      <p className="flex items-center gap-1 font-mono text-[13px]">
+      <p className="flex items-center gap-1 font-mono text-sm">
         <span data-testid="api-token" className="wrap-anywhere">
           {secret}
         </span>

@@ -100,7 +100,7 @@ export function CorrectLogin({ hosts, loginOnly, credentials, onSaved, onClose }
     <Dialog open onClose={onClose} title={t(title)}>
       <Form onSubmit={save}>
         {loginOnly ? (
-          <p className="break-words font-mono text-[13px]">{hosts.map(({ name }) => name).join(', ')}</p>
+          <p className="break-words font-mono text-sm">{hosts.map(({ name }) => name).join(', ')}</p>
         ) : (
           <div className="grid grid-cols-[minmax(0,1fr)_7rem] items-start gap-3">
             <div className="flex flex-col gap-3">

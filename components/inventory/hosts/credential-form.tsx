@@ -56,7 +56,7 @@ export function CredentialForm({ row, done }: Props) {
     >
       <CredentialFields draft={draft} set={(change) => setDraft({ ...draft, ...change })} />
       {row ? (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: 'Deck never shows stored passwords or keys, so enter them again. It tries new ones on the hosts before it saves them.',
             zh: '已保存的密码和私钥不会显示，请重新输入。新的密码或私钥会先在主机上验证，再保存。',

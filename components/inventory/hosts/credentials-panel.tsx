@@ -107,7 +107,7 @@ export function CredentialsPanel({
           <Table label={title} heads={heads.map(t)} stack>
             {shown.map((row) => (
               <OpeningRow key={row.id} title={row.name} columns={heads.length} details={details(row)}>
-                <Td className="font-mono text-[13px]">
+                <Td className="font-mono text-sm">
                   {row.username}
                   {row.workAs ? ` → ${row.workAs}` : null}
                 </Td>

@@ -10,7 +10,7 @@ import type { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 function Fact({ name, children }: { name: string; children: ReactNode }) {
   return (
     <div className="min-w-0">
-      <dt className="text-[13px] text-muted">{name}</dt>
+      <dt className="text-sm text-muted">{name}</dt>
       <dd className="break-words">{children}</dd>
     </div>
   );
@@ -30,7 +30,7 @@ export async function FactsPanel({ facts, at, hostKey }: Props) {
       title={t({ en: 'Host details', zh: '主机信息' })}
       actions={
         at && (
-          <span className="text-[13px] text-muted">
+          <span className="text-sm text-muted">
             {t({ en: 'Collected', zh: '采集于' })} <Time at={at} />
           </span>
         )
@@ -53,7 +53,7 @@ export async function FactsPanel({ facts, at, hostKey }: Props) {
         <Fact name={t({ en: 'Firewall', zh: '防火墙' })}>{facts.firewalls.join(', ') || none}</Fact>
         <Fact name={t({ en: 'Login', zh: '登录用户' })}>{`${facts.user.name} (${facts.user.home})`}</Fact>
         <Fact name={t({ en: 'Host key', zh: '主机密钥' })}>
-          <span className="break-all font-mono text-[12px]">{hostKey}</span>
+          <span className="break-all font-mono text-xs">{hostKey}</span>
         </Fact>
         <Fact name={t({ en: 'Tools', zh: '工具' })}>{facts.tools.join(', ')}</Fact>
         <Fact name="SELinux">{facts.selinux ?? none}</Fact>
@@ -64,7 +64,7 @@ export async function FactsPanel({ facts, at, hostKey }: Props) {
             title={t({ en: 'DolphinDB processes', zh: 'DolphinDB 进程' })}
             hint={String(facts.dolphindb.length)}
           >
-            <p className="whitespace-pre-line break-words font-mono text-[13px]">
+            <p className="whitespace-pre-line break-words font-mono text-sm">
               {facts.dolphindb
                 .map((p) => `${p.mode ?? ''} ${p.localSite ?? ''} ${p.installDir ?? p.cwd}`.trim())
                 .join('\n')}
@@ -84,8 +84,8 @@ export async function FactsPanel({ facts, at, hostKey }: Props) {
           >
             {facts.mounts.map((mount) => (
               <tr key={mount.path}>
-                <Td className="font-mono text-[13px]">{mount.path}</Td>
-                <Td className="font-mono text-[13px]">{mount.device}</Td>
+                <Td className="font-mono text-sm">{mount.path}</Td>
+                <Td className="font-mono text-sm">{mount.device}</Td>
                 <Td>{mount.fsType}</Td>
                 <Td>{formatBytes(mount.freeBytes)}</Td>
                 <Td>{formatBytes(mount.sizeBytes)}</Td>
@@ -105,8 +105,8 @@ export async function FactsPanel({ facts, at, hostKey }: Props) {
             {facts.listening.map((entry) => (
               <tr key={`${entry.address}:${entry.port}`}>
                 <Td>{entry.port}</Td>
-                <Td className="font-mono text-[13px]">{entry.address}</Td>
-                <Td className="font-mono text-[13px]">
+                <Td className="font-mono text-sm">{entry.address}</Td>
+                <Td className="font-mono text-sm">
                   {entry.pid ? `${entry.process ?? ''} (${entry.pid})` : '–'}
                 </Td>
               </tr>

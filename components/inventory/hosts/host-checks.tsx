@@ -26,12 +26,10 @@ function Evidence({ finding: { seen, why, remedy, rule } }: { finding: Finding }
   const t = useT();
   return (
     <>
-      {seen ? (
-        <p className="wrap-anywhere whitespace-pre-line font-mono text-[12px] text-muted">{seen}</p>
-      ) : null}
+      {seen ? <p className="wrap-anywhere whitespace-pre-line font-mono text-xs text-muted">{seen}</p> : null}
       {why ? <p className="text-muted">{t(why)}</p> : null}
       {remedy ? <p className="whitespace-pre-line">→ {t(remedy)}</p> : null}
-      <p className="font-mono text-[12px] text-muted">
+      <p className="font-mono text-xs text-muted">
         <CodeLink code={rule} />
       </p>
     </>

@@ -59,10 +59,10 @@ export function HostChoice({
                 onChange={() => toggle(host.id)}
                 className="size-4"
               />
-              <span className="w-48 font-mono text-[13px]">{host.name}</span>
+              <span className="w-48 font-mono text-sm">{host.name}</span>
             </label>
             <HostFindings host={host} />
-            <span className="text-[13px] text-muted empty:hidden">{noteOf(host)}</span>
+            <span className="text-sm text-muted empty:hidden">{noteOf(host)}</span>
             <span className="ml-auto py-1 empty:hidden">{buttons?.(host)}</span>
           </li>
         ))}

@@ -34,7 +34,7 @@ export function HostFindings({ host }: { host: HostRow }): ReactNode {
         </div>
       ) : null}
       {open && host.lastError ? (
-        <p className="order-last w-full pb-2 text-[13px] text-muted">
+        <p className="order-last w-full pb-2 text-sm text-muted">
           {t(withSentence(host.lastError.text, host.lastError.remedy))}
         </p>
       ) : null}

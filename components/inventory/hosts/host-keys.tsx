@@ -78,8 +78,8 @@ export function HostKeys({ ids, hosts, done }: Props) {
           {keys.map((key) => (
             <tr key={key.hostId}>
               <Td>{nameOf(key.hostId)}</Td>
-              <Td className="font-mono text-[13px]">{key.algorithm}</Td>
-              <Td className="break-all font-mono text-[13px]">
+              <Td className="font-mono text-sm">{key.algorithm}</Td>
+              <Td className="break-all font-mono text-sm">
                 {key.fingerprint}
                 {key.pinned ? <p className="text-failed line-through">{key.pinned}</p> : null}
               </Td>

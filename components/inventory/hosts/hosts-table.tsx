@@ -58,19 +58,19 @@ export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onLogin, b
         {shown.map((host) => (
           <tr key={host.id} className="*:align-middle">
             <Td>
-              <Link href={`/hosts/${host.id}`} className="font-mono text-[13px] text-accent hover:underline">
+              <Link href={`/hosts/${host.id}`} className="font-mono text-sm text-accent hover:underline">
                 {host.name}
               </Link>
               {host.name === host.address ? null : (
-                <span className="ml-2 inline-block font-mono text-[12px] text-muted">{host.address}</span>
+                <span className="ml-2 inline-block font-mono text-xs text-muted">{host.address}</span>
               )}
               {host.via ? (
-                <span className="ml-2 inline-block text-[12px] text-muted">
+                <span className="ml-2 inline-block text-xs text-muted">
                   {t({ en: 'through', zh: '经跳板机' })} <span className="font-mono">{host.via}</span>
                 </span>
               ) : null}
               {host.nodeAddress ? (
-                <span className="ml-2 inline-block text-[12px] text-muted">
+                <span className="ml-2 inline-block text-xs text-muted">
                   {t({ en: 'Nodes:', zh: '节点：' })} <span className="font-mono">{host.nodeAddress}</span>
                 </span>
               ) : null}

@@ -25,7 +25,7 @@ export function AddImage({ repository, done }: ForImages & { done: (id: string) 
         <h3 className="font-semibold">{t({ en: 'Let the hosts pull an image', zh: '由主机拉取镜像' })}</h3>
         <p className="text-muted">
           {t({ en: 'Each host pulls it from', zh: '各主机从以下仓库拉取：' })}{' '}
-          <span className="break-all font-mono text-[13px]">{repository}</span>
+          <span className="break-all font-mono text-sm">{repository}</span>
         </p>
         <TextField
           field="image"

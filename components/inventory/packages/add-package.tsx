@@ -29,7 +29,7 @@ export function AddPackage({ base, done }: Props) {
         </h3>
         <p className="text-muted">
           {t({ en: 'Each host downloads it from', zh: '各主机从以下地址下载：' })}{' '}
-          <span className="break-all font-mono text-[13px]">{base}</span>
+          <span className="break-all font-mono text-sm">{base}</span>
         </p>
         <TextField
           field="version"

@@ -86,7 +86,7 @@ export function PackagesView({ packages, mayOperate, ...forPackages }: Props): R
         title={{ en: 'Remove package', zh: '删除安装包' }}
         success={{ en: 'Package removed.', zh: '安装包已删除。' }}
       >
-        <p className="font-mono text-[13px]">{removing?.fileName}</p>
+        <p className="font-mono text-sm">{removing?.fileName}</p>
       </RemoveDialog>
     </>
   );
@@ -104,7 +104,7 @@ function Row({ row, columns, onRemove }: RowProps): ReactNode {
     <>
       <span className="font-medium">{row.version}</span> {row.variant}{' '}
       {row.image ? t({ en: 'image', zh: '镜像' }) : null}
-      <span className="ml-2 font-mono text-[12px] text-muted">{row.fileName}</span>
+      <span className="ml-2 font-mono text-xs text-muted">{row.fileName}</span>
     </>
   );
   return (
@@ -151,9 +151,9 @@ function Details({ row }: { row: PackageRow }): ReactNode {
       {clusters.length > 1 ? (
         <p>{t({ en: `Used by ${clusters.join(', ')}`, zh: `使用它的集群：${clusters.join('、')}` })}</p>
       ) : null}
-      {url ? <p className="break-all font-mono text-[12px]">{url}</p> : null}
+      {url ? <p className="break-all font-mono text-xs">{url}</p> : null}
       {sha256 ? (
-        <p className="break-all font-mono text-[12px]">
+        <p className="break-all font-mono text-xs">
           SHA-256 {sha256} <CopyButton text={sha256} />
         </p>
       ) : null}

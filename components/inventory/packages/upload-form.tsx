@@ -84,9 +84,9 @@ export function UploadForm({ kind, done, clusterId }: Props) {
       />
       {upload.state ? (
         <div className="w-full" aria-live="polite">
-          <p className="font-mono text-[13px]">{upload.state.fileName}</p>
+          <p className="font-mono text-sm">{upload.state.fileName}</p>
           <Progress value={upload.state.sent} max={upload.state.total} label={title} />
-          <p className="flex items-center justify-between text-[13px] text-muted">
+          <p className="flex items-center justify-between text-sm text-muted">
             {upload.state.checking
               ? t({ en: 'Checking the file…', zh: '正在检查文件…' })
               : `${formatBytes(upload.state.sent)} / ${formatBytes(upload.state.total)}`}

@@ -31,11 +31,7 @@ export function DownloadMenu({ clusterId, query }: { clusterId: string; query: L
       <ul className="absolute top-full right-0 z-20 mt-1 min-w-40 rounded border border-line-strong bg-panel py-1 shadow-lg">
         {query.nodes.map((alias) => (
           <li key={alias}>
-            <a
-              className="block px-3 py-1 font-mono text-[13px] hover:bg-raised"
-              href={fileOf(alias)}
-              download
-            >
+            <a className="block px-3 py-1 font-mono text-sm hover:bg-raised" href={fileOf(alias)} download>
               {alias}
             </a>
           </li>

@@ -265,7 +265,7 @@ function Edge({ side, more, loading, onOlder, onNewer, entries }: Props & { side
   const t = useT();
   if (!more[side] || entries.length === 0) return null;
   return (
-    <div className="flex justify-center border-line py-0.5 text-[13px]">
+    <div className="flex justify-center border-line py-0.5 text-sm">
       <Button
         small
         kind="quiet"

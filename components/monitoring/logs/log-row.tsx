@@ -52,7 +52,7 @@ function Highlighted({ text, find }: { text: string; find: string }): ReactNode 
 function Gap({ gap }: { gap: NonNullable<ShownEntry['gap']> }) {
   const t = useT();
   return (
-    <p className="border-line border-y bg-raised px-2 text-[12px] text-muted">
+    <p className="border-line border-y bg-raised px-2 text-xs text-muted">
       {gap.what === 'rotated'
         ? t({ en: 'The log was rotated. A new file starts here.', zh: '日志已轮转，以下为新文件。' })
         : t({
@@ -75,7 +75,7 @@ export function LogRow({ entry, id, named, current, marked, whole, highlight, ex
     <div
       id={id}
       className={cx(
-        'group relative flex gap-2 border-l-2 px-2 font-mono text-[12px] leading-5',
+        'group relative flex gap-2 border-l-2 px-2 font-mono text-xs leading-5',
         current ? 'border-accent bg-raised' : marked ? 'border-attention' : 'border-transparent',
       )}
     >
@@ -110,7 +110,7 @@ export function LogRow({ entry, id, named, current, marked, whole, highlight, ex
           </p>
         ) : null}
         {why ? (
-          <p className="my-0.5 flex gap-1.5 rounded bg-attention-ground px-2 py-0.5 font-sans text-[13px]">
+          <p className="my-0.5 flex gap-1.5 rounded bg-attention-ground px-2 py-0.5 font-sans text-sm">
             <Lightbulb aria-hidden className="mt-1 size-3.5 shrink-0 text-attention" />
             <span>
               <strong className="font-semibold">{t(why.cause)}</strong> {t(why.remedy)}{' '}
@@ -119,7 +119,7 @@ export function LogRow({ entry, id, named, current, marked, whole, highlight, ex
                   {t(why.run.title)}
                 </Link>
               ) : null}
-              <span className="font-mono text-[12px] text-muted">
+              <span className="font-mono text-xs text-muted">
                 <CodeLink code={why.code} />
               </span>
             </span>

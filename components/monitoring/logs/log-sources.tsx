@@ -43,17 +43,17 @@ export function LogSources({ logs }: { logs: NodeLog[] }) {
     <div className="flex flex-col gap-2 border-line border-b px-3 py-2 empty:hidden">
       {read.length > 0 ? (
         <details>
-          <summary className="text-[13px]">
+          <summary className="text-sm">
             {routesInUse(read).map(t).join(' · ')}
             {read.length === 1 && read[0]?.source ? (
               <span className="ml-2 text-muted">{t(read[0].source.why)}</span>
             ) : null}
           </summary>
-          <ul className="mt-1.5 flex flex-col gap-0.5 text-[13px]">
+          <ul className="mt-1.5 flex flex-col gap-0.5 text-sm">
             {read.map(({ alias, source }) =>
               source ? (
                 <li key={alias}>
-                  <span className="font-mono text-[12px]">
+                  <span className="font-mono text-xs">
                     {alias} · {source.host} · {source.place}
                   </span>{' '}
                   {t(route(source))} <span className="text-muted">· {t(source.why)}</span>

@@ -119,7 +119,7 @@ function Levels({ chosen, onChange }: { chosen: LogLevel[]; onChange: (levels: L
           aria-pressed={chosen.includes(level)}
           onClick={() => onChange(toggled(chosen, level))}
           className={cx(
-            'h-8 rounded border px-2 font-mono text-[12px]',
+            'h-8 rounded border px-2 font-mono text-xs',
             levelStyles[level],
             chosen.includes(level) ? 'border-current bg-raised font-bold' : 'border-line bg-panel',
           )}
@@ -143,7 +143,7 @@ function TextSearch({ query, onChange }: Part) {
         <input
           type="search"
           maxLength={500}
-          className={cx(controlClass, 'font-mono text-[13px]')}
+          className={cx(controlClass, 'font-mono text-sm')}
           placeholder={t({ en: 'Text in the log', zh: '日志内容' })}
           aria-label={t({ en: 'Text in the log', zh: '日志内容' })}
           value={text}

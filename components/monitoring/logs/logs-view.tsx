@@ -77,7 +77,7 @@ export function LogsView({ clusterId, userRole, nodes, stops }: Props) {
       <LogSources logs={logs.logs} />
       {logs.logs.map(({ alias, note }) =>
         note ? (
-          <p key={alias} className="border-line border-b px-3 py-1 text-[13px] text-muted">
+          <p key={alias} className="border-line border-b px-3 py-1 text-sm text-muted">
             <span className="font-mono">{alias}</span> · {t(note)}
           </p>
         ) : null,
@@ -120,7 +120,7 @@ function Status({ logs, link, shown, query }: StatusProps) {
   const matches = searched.reduce((n, log) => n + Math.max(log.search?.matches ?? 0, log.entries.length), 0);
   const paged = searched.filter((log) => !log.atStart);
   return (
-    <span className="flex items-center gap-2 text-[13px] text-muted" role="status">
+    <span className="flex items-center gap-2 text-sm text-muted" role="status">
       {searched.length > 0 && !query.follow
         ? t({
             en: `Matching lines: ${matches.toLocaleString()}`,

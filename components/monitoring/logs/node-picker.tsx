@@ -57,7 +57,7 @@ export function NodePicker({ nodes, chosen, onChoose }: Props) {
         aria-label={t({ en: `Nodes: ${label}`, zh: `节点：${label}` })}
         onClick={() => setOpen(!open)}
       >
-        <span className="truncate font-mono text-[13px]">{label}</span>
+        <span className="truncate font-mono text-sm">{label}</span>
         <ChevronDown aria-hidden className="size-4 shrink-0" />
       </button>
       {open ? <Choice nodes={nodes} chosen={chosen} onChoose={onChoose} /> : null}
@@ -106,8 +106,8 @@ function Choice({ nodes, chosen, onChoose }: Props) {
                 disabled={!chosen.includes(alias) && chosen.length >= maxNodes}
                 onChange={() => onChoose(toggled(chosen, alias))}
               />
-              <span className="font-mono text-[13px]">{alias}</span>
-              <span className="ml-auto font-mono text-[12px] text-muted">
+              <span className="font-mono text-sm">{alias}</span>
+              <span className="ml-auto font-mono text-xs text-muted">
                 {host}:{port}
               </span>
             </label>
@@ -121,7 +121,7 @@ function Choice({ nodes, chosen, onChoose }: Props) {
         <Button small kind="quiet" onClick={() => onChoose([])}>
           {t({ en: 'None', zh: '清空' })}
         </Button>
-        <span className="ml-auto text-[13px] text-muted">
+        <span className="ml-auto text-sm text-muted">
           {t({ en: `at most ${maxNodes}`, zh: `最多 ${maxNodes} 个` })}
         </span>
       </div>

@@ -42,9 +42,9 @@ export function ChartCaption({ title, figures, time, limit, isWide, onToggle }: 
   const t = useT();
   const { moment } = useWhen();
   return (
-    <figcaption className="relative text-[12px] text-muted leading-4.5">
+    <figcaption className="relative text-xs text-muted leading-4.5">
       <p className="truncate pr-10">
-        <span className="mr-2 font-semibold text-[13px] text-ink">{title}</span>{' '}
+        <span className="mr-2 font-semibold text-sm text-ink">{title}</span>{' '}
         {typeof time === 'number' ? moment(time, Date.now()) : t(timeWords[time])}
       </p>
       <p className="flex flex-wrap gap-x-2 pr-10">

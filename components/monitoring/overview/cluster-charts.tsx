@@ -67,7 +67,7 @@ export default function ClusterCharts({ clusterId, nodes, rows }: Props) {
               : { en: 'Usage', zh: '资源使用' },
           )}
         </h2>
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           <Link className="touch inline-block text-accent underline" href={workloadPath(clusterId)}>
             {t({ en: 'Why was it slow?', zh: '为什么慢？' })}
           </Link>{' '}
@@ -76,7 +76,7 @@ export default function ClusterCharts({ clusterId, nodes, rows }: Props) {
           </span>
         </p>
         {workers.length > 1 ? (
-          <label className="flex items-center gap-1.5 text-[13px]">
+          <label className="flex items-center gap-1.5 text-sm">
             <input
               type="checkbox"
               checked={perNode}
@@ -88,7 +88,7 @@ export default function ClusterCharts({ clusterId, nodes, rows }: Props) {
         <RangePicker hours={hours} onChange={(chosen) => change({ hours: chosen })} />
       </div>
       {wanted.length > drawn.length ? (
-        <p className="mb-2 text-[13px] text-muted">
+        <p className="mb-2 text-sm text-muted">
           {t({
             en: `The charts show ${drawn.length} of ${wanted.length} nodes. Filter the table to choose others.`,
             zh: `图表显示 ${wanted.length} 个节点中的 ${drawn.length} 个，可通过节点表的筛选选择其他节点。`,

@@ -32,12 +32,12 @@ export default function ColumnChoice({ offered, lacking, hidden, onChange }: Col
               onChange={() => onChange(toggled(hidden, id))}
             />
             <span className="whitespace-nowrap">{t(head)}</span>
-            <span className="text-[12px] text-muted">{t(columnNotes[id])}</span>
+            <span className="text-xs text-muted">{t(columnNotes[id])}</span>
           </label>
         ))}
       </fieldset>
       {lacking.length > 0 ? (
-        <p className="mt-2 border-line border-t pt-2 text-[13px] text-muted">
+        <p className="mt-2 border-line border-t pt-2 text-sm text-muted">
           {t({ en: 'This DolphinDB version does not report: ', zh: '当前服务器版本不提供：' })}
           {lacking.map(({ head }) => t(head)).join(', ')}
         </p>

@@ -80,7 +80,7 @@ export default function DisksDialog({ clusterId, alias, onClose }: OnNode) {
             {shown.directories.map((dir) => (
               <tr key={`${dir.parameter} ${dir.path}`}>
                 <Td>{dir.parameter}</Td>
-                <Td className="break-all font-mono text-[13px]">{dir.path}</Td>
+                <Td className="break-all font-mono text-sm">{dir.path}</Td>
                 <Td>
                   <Button small onClick={() => setTask(dir)}>
                     {t({ en: 'Move…', zh: '迁移…' })}

@@ -29,7 +29,7 @@ function Mark({ event, span }: { event: ChartEvent; span: Span }): ReactNode {
   const { colour, symbol } = marks[event.kind];
   return (
     <div
-      className="absolute h-2.5 text-[10px] leading-2.5"
+      className="absolute h-2.5 text-2xs leading-2.5"
       style={{
         top: event.kind === 'run' ? 0 : 10,
         left: `${band.left}%`,
@@ -83,7 +83,7 @@ export function EventStrip({ events, span, ...drag }: StripProps): ReactNode {
   const more = near.length - MOST_NAMED;
   const [from, to] = span;
   return (
-    <div aria-hidden data-events className="relative col-span-full text-[11px] text-muted">
+    <div aria-hidden data-events className="relative col-span-full text-2xs text-muted">
       <TimeArea {...drag} span={span} frame={FRAME} cursor={cursor} onCursor={setCursor}>
         <div
           className="grid"
@@ -99,7 +99,7 @@ export function EventStrip({ events, span, ...drag }: StripProps): ReactNode {
         </div>
       </TimeArea>
       {near.length > 0 ? (
-        <div className="pointer-events-none absolute right-0 bottom-full mb-1 z-10 w-fit max-w-full rounded border border-line-strong bg-panel px-2 py-1 text-[12px] text-ink shadow">
+        <div className="pointer-events-none absolute right-0 bottom-full mb-1 z-10 w-fit max-w-full rounded border border-line-strong bg-panel px-2 py-1 text-xs text-ink shadow">
           {near.slice(0, MOST_NAMED).map((event) => (
             <p key={keyOf(event)}>
               <Kind kind={event.kind} />
@@ -146,7 +146,7 @@ export function EventList({ events }: { events: ChartEvent[] }): ReactNode {
   const [isOpen, setOpen] = useState(false);
   if (events.length === 0) return null;
   return (
-    <details className="mt-2 text-[13px]" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details className="mt-2 text-sm" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         <span className="mr-3 font-medium">
           {t({ en: `Events (${events.length})`, zh: `事件（${events.length}）` })}

@@ -70,7 +70,7 @@ export default function ExtremeNodes({
     return shown ? [{ ...each, node, shown }] : [];
   });
   return (
-    <dl className="flex min-h-8 flex-wrap items-center gap-x-5 border-line border-b px-3 whitespace-nowrap text-[13px] empty:hidden max-md:hidden">
+    <dl className="flex min-h-8 flex-wrap items-center gap-x-5 border-line border-b px-3 whitespace-nowrap text-sm empty:hidden max-md:hidden">
       {known.slice(0, shownAtOnce).map(({ metric, text, node, shown }) => (
         <div key={metric} className="flex items-baseline gap-1.5">
           <dt className="text-muted">{t(text)}</dt>

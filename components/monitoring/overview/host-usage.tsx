@@ -33,7 +33,7 @@ export default function HostUsage({ nodes, ...host }: Props): ReactNode {
   const t = useT();
   const disk = diskUsage(nodes);
   return (
-    <div className="ml-auto flex items-center gap-x-3 text-[12px] md:gap-x-6">
+    <div className="ml-auto flex items-center gap-x-3 text-xs md:gap-x-6">
       <QueriesProvider>
         <Memory {...host} />
       </QueriesProvider>

@@ -49,7 +49,7 @@ export function nodeCell(
           title={`${node.alias} · ${node.host}:${node.port}`}
           aria-label={node.alias}
           data-site={`${node.host}:${node.port}`}
-          className="touch block max-w-full truncate text-left text-accent after:block after:truncate after:font-mono after:text-[12px] after:text-muted hover:underline max-md:after:content-[attr(data-site)]"
+          className="touch block max-w-full truncate text-left text-accent after:block after:truncate after:font-mono after:text-xs after:text-muted hover:underline max-md:after:content-[attr(data-site)]"
           onClick={() => onOpen(node.alias)}
         >
           {node.alias}
@@ -86,7 +86,7 @@ export function nodeCell(
         </Link>
       );
     case 'site':
-      return <span className="font-mono text-[12px]">{`${node.host}:${node.port}`}</span>;
+      return <span className="font-mono text-xs">{`${node.host}:${node.port}`}</span>;
     default:
       return figureCell(node, column as FigureColumn, t);
   }

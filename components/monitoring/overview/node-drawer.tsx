@@ -89,7 +89,7 @@ function Figures({ node }: { node: NodeStatus }) {
   if (figures.length === 0)
     return <p className="text-muted">{t({ en: 'No metrics at the moment.', zh: '该节点目前没有指标。' })}</p>;
   return (
-    <table className="w-full text-[13px]">
+    <table className="w-full text-sm">
       <tbody>
         {figures.map(({ column, shown }) => (
           <tr key={column.id} className="border-line border-b">
@@ -127,7 +127,7 @@ export default function NodeDrawer(props: Props) {
       title={
         <>
           <span className="truncate">{node.alias}</span>
-          {node.isLeader ? <span className="text-[13px]">leader</span> : null}
+          {node.isLeader ? <span className="text-sm">leader</span> : null}
           <NodeState node={node} />
         </>
       }

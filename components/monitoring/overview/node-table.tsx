@@ -86,7 +86,7 @@ function Head({
 }: Pick<Props, 'columns' | 'sort' | 'onSort' | 'selection'>) {
   const t = useT();
   const notes = useNotes();
-  const cell = 'sticky top-0 z-20 border-line border-b bg-raised p-0 font-medium text-[13px] text-muted';
+  const cell = 'sticky top-0 z-20 border-line border-b bg-raised p-0 font-medium text-sm text-muted';
   return (
     <thead>
       <tr aria-rowindex={1}>
@@ -168,7 +168,7 @@ export function NodeTable({
         aria-label={t({ en: 'Nodes', zh: '节点' })}
         aria-rowcount={lines.length + 1}
         aria-multiselectable={selection ? true : undefined}
-        className="table-fixed border-separate border-spacing-0 text-left text-[13px] max-md:w-full!"
+        className="table-fixed border-separate border-spacing-0 text-left text-sm max-md:w-full!"
         style={{ width, minWidth: '100%' }}
       >
         <colgroup>

@@ -21,7 +21,7 @@ interface Props {
 
 const toggleClass = (on: boolean) =>
   cx(
-    'inline-flex h-7 items-center gap-1.5 border px-2 text-[13px] whitespace-nowrap',
+    'inline-flex h-7 items-center gap-1.5 border px-2 text-sm whitespace-nowrap',
     on ? 'border-accent bg-starting-ground font-medium' : 'border-line-strong bg-panel hover:bg-raised',
   );
 
@@ -90,13 +90,13 @@ export function OverviewToolbar({ nodes, view, change, text, onText }: Props) {
         onChange={(event) => onText(event.target.value)}
         aria-label={t({ en: 'Filter nodes by text', zh: '按文字筛选节点' })}
         placeholder={t({ en: 'filter nodes', zh: '筛选节点' })}
-        className={cx(controlClass, 'h-7! w-32! max-md:flex-1 text-[13px]')}
+        className={cx(controlClass, 'h-7! w-32! max-md:flex-1 text-sm')}
       />
       <select
         value={view.state}
         onChange={(event) => change({ state: event.target.value as StateFilter })}
         aria-label={t({ en: 'State', zh: '状态' })}
-        className={cx(controlClass, 'h-7! w-28! max-md:flex-1 text-[13px]')}
+        className={cx(controlClass, 'h-7! w-28! max-md:flex-1 text-sm')}
       >
         <option value="all">{t({ en: 'any state', zh: '所有状态' })}</option>
         <option value="not-running">{t({ en: 'not running', zh: '非运行中' })}</option>

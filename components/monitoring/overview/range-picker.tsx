@@ -16,7 +16,7 @@ export function RangePicker({ hours, onChange }: { hours: number; onChange: (hou
   const t = useT();
   return (
     <fieldset
-      className="flex shrink-0 text-[13px] max-md:w-full"
+      className="flex shrink-0 text-sm max-md:w-full"
       aria-label={t({ en: 'Time range', zh: '时间范围' })}
     >
       {ranges.map((range) => (

@@ -21,7 +21,7 @@ export default function SelectionActions({ clusterId, selected, hidden, onClear 
       aria-label={t({ en: 'Selection', zh: '选择' })}
       className="sticky bottom-0 z-10 flex flex-wrap items-center gap-2 rounded-b border-accent border-t bg-starting-ground px-3 py-2"
     >
-      <span aria-live="polite" className="font-medium text-[13px]">
+      <span aria-live="polite" className="font-medium text-sm">
         {t({ en: `${selected.length} selected`, zh: `已选择 ${selected.length} 个` })}
         {hidden > 0 ? t({ en: ` (${hidden} not shown)`, zh: `（其中 ${hidden} 个未显示）` }) : ''}
       </span>

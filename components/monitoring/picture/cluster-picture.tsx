@@ -49,7 +49,7 @@ function Card<N extends PictureNode>({ card, node }: Parts<N> & { card: HostCard
         <Server aria-hidden className="@max-2xs:hidden size-4 shrink-0 text-muted" />
         <strong className="truncate font-semibold">{name ?? address}</strong>
         {name && name !== address ? (
-          <span className="truncate font-mono text-[12px] text-muted">{address}</span>
+          <span className="truncate font-mono text-xs text-muted">{address}</span>
         ) : null}
       </p>
       <ul className="grid @2xl:grid-cols-2 grid-cols-1 gap-x-8 px-2.5 py-1 empty:hidden">
@@ -58,7 +58,7 @@ function Card<N extends PictureNode>({ card, node }: Parts<N> & { card: HostCard
           return (
             <li
               key={`${each.alias}:${each.port}`}
-              className="flex min-h-7 flex-wrap items-center gap-x-1.5 text-[13px]"
+              className="flex min-h-7 flex-wrap items-center gap-x-1.5 text-sm"
             >
               <Icon
                 aria-label={t(nodeRoleWords[each.role])}
@@ -117,7 +117,7 @@ export function ClusterPicture<N extends PictureNode>(props: Props<N>): ReactNod
           )}
         </Button>
       ) : null}
-      {caption ? <figcaption className="mt-2 text-[13px] text-muted">{caption}</figcaption> : null}
+      {caption ? <figcaption className="mt-2 text-sm text-muted">{caption}</figcaption> : null}
     </figure>
   );
 }

@@ -31,7 +31,7 @@ export function LayoutPicture({ spec, nodes = spec.nodes, mark, note }: Props): 
         <>
           <span className="mr-auto truncate">{node.alias}</span>
           {mark?.(node) ?? (
-            <span className="text-[12px] text-muted">
+            <span className="text-xs text-muted">
               {[note?.(node), node.port].filter(Boolean).join(' · ')}
             </span>
           )}

@@ -44,7 +44,7 @@ export function StatusAge({ clusterId }: { clusterId: string }) {
       </Badge>
     );
   return (
-    <span className="whitespace-nowrap text-[13px] text-muted">
+    <span className="whitespace-nowrap text-sm text-muted">
       {t({ en: `Updated ${words}`, zh: `${words}更新` })}
     </span>
   );

@@ -32,7 +32,7 @@ export function DismissLost({ clusterId, path: { node, topic }, onClose }: Props
       busy={busy}
     >
       <div className="flex flex-col gap-3">
-        <p className="break-all font-mono text-[13px]">{topic}</p>
+        <p className="break-all font-mono text-sm">{topic}</p>
         <p>
           {t({
             en: 'Deck stops reporting it as lost. Nothing changes on the node.',

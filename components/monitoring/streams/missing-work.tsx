@@ -47,7 +47,7 @@ export function MissingWork({
         }
       >
         <p className="break-words">{t(text)}</p>
-        {scriptError ? <p className="break-words font-mono text-[12px]">{scriptError}</p> : null}
+        {scriptError ? <p className="break-words font-mono text-xs">{scriptError}</p> : null}
         <Link className="underline" href={`/runs/${runId}`}>
           {t({ en: 'Open the run', zh: '查看任务' })}
         </Link>

@@ -10,7 +10,7 @@ import type { StreamsView } from '@/lib/monitoring/streams/view-types';
 import { StateBadge } from './paths-table';
 import { amount, depthWord, errorWord, stateWord } from './words';
 
-const mono = 'max-w-96 break-words font-mono text-[13px]';
+const mono = 'max-w-96 break-words font-mono text-sm';
 const nodeWord: Text = { en: 'Node', zh: '节点' };
 
 interface Filtered {
@@ -43,7 +43,7 @@ function WorstRows({ title, heads, total, hasFailures, isFiltered, children }: P
         {children}
       </Table>
       {total > children.length ? (
-        <p className="px-4 py-2 text-[13px] text-muted">
+        <p className="px-4 py-2 text-sm text-muted">
           {t({
             en: `The worst ${children.length} of ${amount(total)}. Use the filter to find others.`,
             zh: `共 ${amount(total)} 项，仅显示状况最差的 ${children.length} 项。其余请通过筛选查找。`,

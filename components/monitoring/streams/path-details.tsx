@@ -25,7 +25,7 @@ export default function PathDetails({ clusterId, path, mayChange, onChanged }: P
   const limit = amount(path.limit);
   return (
     <div className="flex flex-col gap-3 p-4">
-      <p className="break-all font-mono text-[13px]">{path.topic}</p>
+      <p className="break-all font-mono text-sm">{path.topic}</p>
       <p>
         <StateBadge state={path.state} /> {t(stateWords[path.state].means)}
       </p>
@@ -38,7 +38,7 @@ export default function PathDetails({ clusterId, path, mayChange, onChanged }: P
         </p>
       ) : null}
       {path.error ? (
-        <pre className="whitespace-pre-wrap break-words rounded bg-raised p-2 font-mono text-[12px]">
+        <pre className="whitespace-pre-wrap break-words rounded bg-raised p-2 font-mono text-xs">
           {path.error}
         </pre>
       ) : null}

@@ -57,11 +57,11 @@ export function PathsTable({ rows, now, onOpen, onDismiss }: Props) {
           <Td>
             <StateBadge state={row.state} />
           </Td>
-          <Td className="max-w-56 break-words font-mono text-[13px]">
+          <Td className="max-w-56 break-words font-mono text-sm">
             {row.table}
             <p className="text-muted">{row.publisher}</p>
           </Td>
-          <Td className="max-w-56 break-words font-mono text-[13px]">
+          <Td className="max-w-56 break-words font-mono text-sm">
             <button
               type="button"
               className="max-w-full text-left text-accent hover:underline"
@@ -78,7 +78,7 @@ export function PathsTable({ rows, now, onOpen, onDismiss }: Props) {
           <Td>{amount(row.rate)}</Td>
           <Td>{amount(row.failed)}</Td>
           <Td className="max-w-72">
-            <p className="line-clamp-2 break-words font-mono text-[12px]">{row.error}</p>
+            <p className="line-clamp-2 break-words font-mono text-xs">{row.error}</p>
             {row.state === 'lost' && onDismiss ? (
               <Button small onClick={() => onDismiss(row)}>
                 {t(dismissWord)}

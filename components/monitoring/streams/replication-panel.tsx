@@ -39,7 +39,7 @@ export function ReplicationPanel({
     <>
       {halted.length > 0 ? <Badge tone="failed">{t({ en: 'stopped', zh: '已中断' })}</Badge> : null}
       {isCurrent ? null : <StateBadge state="unknown" />}
-      <span className="text-[13px] text-muted">{t(ago(now - at))}</span>
+      <span className="text-sm text-muted">{t(ago(now - at))}</span>
     </>
   );
   return (
@@ -53,7 +53,7 @@ export function ReplicationPanel({
                   {cluster.name}
                 </Link>
               ) : null}
-              <span className="font-mono text-[13px]">{address}</span>
+              <span className="font-mono text-sm">{address}</span>
             </Td>
             <Td>{amount(pending)}</Td>
             <Td>{t(span(lagMs))}</Td>
@@ -78,7 +78,7 @@ export function ReplicationPanel({
         <Table
           label={t({ en: 'Failed tasks', zh: '失败的任务' })}
           heads={[t({ en: 'Failed task', zh: '失败的任务' }), t({ en: 'Table', zh: '表' }), t(errorWord)]}
-          bodyClass="break-all font-mono text-[13px]"
+          bodyClass="break-all font-mono text-sm"
         >
           {failed.map(({ id, table, error }) => (
             <tr key={id}>
@@ -90,7 +90,7 @@ export function ReplicationPanel({
         </Table>
       ) : null}
       {role === 'slave' ? (
-        <p className="px-4 py-2 text-[13px] text-muted">
+        <p className="px-4 py-2 text-sm text-muted">
           {t({
             en: 'A slave knows only the tasks that it has pulled. A broken connection shows on the master.',
             zh: '从集群只知道已拉取的任务。主从连接是否中断，需在主集群上查看。',

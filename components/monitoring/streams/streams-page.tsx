@@ -35,7 +35,7 @@ function Coverage({ nodes: { read, total }, oldestAt, now }: StreamsView) {
   const t = useT();
   const age = oldestAt === undefined ? undefined : ago(now - oldestAt);
   return (
-    <p className="ml-auto text-[13px] text-muted">
+    <p className="ml-auto text-sm text-muted">
       {t({ en: `Nodes read: ${read} of ${total}. `, zh: `已读取 ${read}/${total} 个节点。` })}
       {age ? t({ en: `Oldest reading: ${age.en}.`, zh: `最旧的数据：${age.zh}。` }) : null}
     </p>

@@ -144,12 +144,12 @@ export function CommandsPanel({ clusterId, mayOperate, mayEdit }: Props) {
             {data.nodes.map((node) => (
               <tr key={node.alias}>
                 <Td>
-                  {node.alias} <span className="font-mono text-[13px] text-muted">{node.address}</span>
+                  {node.alias} <span className="font-mono text-sm text-muted">{node.address}</span>
                 </Td>
-                <Td className="whitespace-normal text-[13px]">
+                <Td className="whitespace-normal text-sm">
                   <Found node={node} />
                 </Td>
-                <Td className="whitespace-normal text-[13px]">
+                <Td className="whitespace-normal text-sm">
                   <Method node={node} />
                 </Td>
                 {mayOperate ? (

@@ -24,7 +24,7 @@ function Paths({ title, paths }: { title: Text; paths: ListedPath[] }) {
         <span>{t(title)}</span>
         <span className="tabular-nums">{totalOf(paths)}</span>
       </h3>
-      <ul className="text-[13px]">
+      <ul className="text-sm">
         {paths.map(({ host, path, bytes, stays }) => (
           <li key={`${host}:${path}`} className="flex gap-3">
             <span className="min-w-0 flex-1 break-all font-mono">{`${host}:${path}`}</span>

@@ -31,7 +31,7 @@ async function Places({ title, note, places }: { title: Text; note?: Text; place
     <Panel title={t(title)}>
       <div className="flex flex-col gap-2 p-3">
         {note ? <p className="text-muted">{t(note)}</p> : null}
-        <ul className="break-all font-mono text-[13px]">
+        <ul className="break-all font-mono text-sm">
           {places.map((place) => (
             <li key={place}>{place}</li>
           ))}

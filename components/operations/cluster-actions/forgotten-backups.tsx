@@ -36,7 +36,7 @@ function Losses({ clusterId }: { clusterId: string }) {
             <ul className="list-disc pl-5">
               {locations.map(({ address, directory, points }) => (
                 <li key={`${address}:${directory}`}>
-                  <span className="break-all font-mono text-[13px]">{`${address}:${directory}`}</span>
+                  <span className="break-all font-mono text-sm">{`${address}:${directory}`}</span>
                   {t({ en: ` (${counted(points, 'restore point')})`, zh: `（${points} 个恢复点）` })}
                 </li>
               ))}

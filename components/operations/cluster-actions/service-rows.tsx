@@ -70,7 +70,7 @@ export function ServiceRows({ host }: { host: ServicesHost }) {
           {host.error ? (
             <span className="text-failed">
               {t(host.error.text)}{' '}
-              <span className="font-mono text-[12px]">
+              <span className="font-mono text-xs">
                 <CodeLink code={host.error.code} />
               </span>
             </span>
@@ -87,11 +87,11 @@ export function ServiceRows({ host }: { host: ServicesHost }) {
       <tr key={service.alias}>
         <Td className="font-mono">{host.address}</Td>
         <Td>{service.alias}</Td>
-        <Td className="font-mono text-[13px]">{service.unit}</Td>
+        <Td className="font-mono text-sm">{service.unit}</Td>
         <Td>
           <Badge tone={tone}>{t(text)}</Badge>
         </Td>
-        <Td className="text-[13px] text-muted">
+        <Td className="text-sm text-muted">
           {notesOf(service)
             .map(t)
             .join(t({ en: '; ', zh: '；' }))}

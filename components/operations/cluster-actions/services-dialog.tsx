@@ -69,7 +69,7 @@ export function ServicesDialog({ clusterId, operation, hosts, onClose }: Props) 
           <fieldset className="flex flex-wrap gap-x-4 gap-y-1">
             <legend className="mb-1 font-medium">{t({ en: 'Hosts', zh: '主机' })}</legend>
             {hosts.map(({ hostId, address }) => (
-              <label key={hostId} className="flex items-center gap-2 font-mono text-[13px]">
+              <label key={hostId} className="flex items-center gap-2 font-mono text-sm">
                 <input
                   type="checkbox"
                   checked={!left.includes(hostId)}

@@ -120,7 +120,7 @@ function ReviewState() {
     return (
       <>
         <Badge tone="failed">{t({ en: 'cannot be applied yet', zh: '暂不能应用' })}</Badge>
-        <span className={cx('wrap-anywhere text-[13px]', !correct && 'order-last basis-full')}>
+        <span className={cx('wrap-anywhere text-sm', !correct && 'order-last basis-full')}>
           {t(correct || withSentence(first.message, first.remedy))}
           {more.length > 0 ? t({ en: ` (and ${more.length} more)`, zh: `（另有 ${more.length} 项）` }) : null}
         </span>
@@ -137,7 +137,7 @@ function ReviewState() {
       ) : (
         <Badge tone="running">{t({ en: 'no errors', zh: '无错误' })}</Badge>
       )}
-      <span className="text-[13px] text-muted">
+      <span className="text-sm text-muted">
         {restarts === 0
           ? t({ en: 'no restart needed', zh: '无需重启' })
           : t({ en: `${counted(restarts, 'node')} to restart`, zh: `${restarts} 个节点需重启` })}

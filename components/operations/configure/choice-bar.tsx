@@ -23,7 +23,7 @@ export function ChoiceBar<T extends string>({
           aria-pressed={choice.value === value}
           onClick={() => onChoose(choice.value)}
           className={cx(
-            'h-7 -outline-offset-2! px-2.5 text-[13px]',
+            'h-7 -outline-offset-2! px-2.5 text-sm',
             at > 0 && 'border-line-strong border-l',
             choice.value === value ? 'bg-raised font-semibold' : 'bg-panel text-muted hover:text-ink',
           )}

@@ -49,10 +49,10 @@ function Row({ clusterId, finding }: { clusterId: string; finding: Finding }): R
       title={t(message)}
       details={
         <>
-          {seen ? <p className="wrap-anywhere whitespace-pre-line font-mono text-[12px]">{seen}</p> : null}
+          {seen ? <p className="wrap-anywhere whitespace-pre-line font-mono text-xs">{seen}</p> : null}
           {why ? <p className="text-muted">{t(why)}</p> : null}
           {remedy ? <p className="whitespace-pre-line">→ {t(remedy)}</p> : null}
-          <p className="font-mono text-[12px] text-muted">
+          <p className="font-mono text-xs text-muted">
             <CodeLink code={rule} />
             {where.map((each) => ` · ${each}`)}
           </p>
@@ -62,7 +62,7 @@ function Row({ clusterId, finding }: { clusterId: string; finding: Finding }): R
         </>
       }
     >
-      <Td className="font-mono text-[13px] text-muted">{alias ?? (file || host)}</Td>
+      <Td className="font-mono text-sm text-muted">{alias ?? (file || host)}</Td>
     </OpeningRow>
   );
 }

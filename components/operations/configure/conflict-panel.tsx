@@ -96,7 +96,7 @@ function Entries({ conflict, choices, onChoose }: EntriesProps) {
   ];
   return (
     <Table
-      bodyClass="font-mono text-[13px]"
+      bodyClass="font-mono text-sm"
       label={t({ en: 'Entries that both changed', zh: '双方都修改的条目' })}
       heads={heads}
     >

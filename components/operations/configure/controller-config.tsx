@@ -57,7 +57,7 @@ function Files({ documents, node }: { documents: CurrentDocument[]; node: string
                 setScope(everyone);
               }}
             />
-            <label className="flex items-center gap-2 text-[13px]">
+            <label className="flex items-center gap-2 text-sm">
               {t({ en: 'Edit', zh: '编辑' })}
               <select
                 aria-label={t({ en: 'What to edit', zh: '编辑范围' })}

@@ -126,7 +126,7 @@ export function MoveDirectoryDialog({
       verb={{ en: 'Move', zh: '迁移' }}
       form={
         <>
-          <p className="wrap-anywhere font-mono text-[13px]">
+          <p className="wrap-anywhere font-mono text-sm">
             {parameter}: {from}
           </p>
           {field}

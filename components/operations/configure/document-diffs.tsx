@@ -25,13 +25,13 @@ export function DocumentDiffs({ diffs, short }: Props) {
         {shown.map(({ keys, places, lines }) => (
           <li key={keys[0]}>
             <div className="px-4 pt-2 font-mono">
-              <p className="font-medium text-[13px]">{keys.join(', ')}</p>
+              <p className="font-medium text-sm">{keys.join(', ')}</p>
               {[
                 ...groupBy(places, ({ group, path }) =>
                   group ? t({ en: 'Raft group', zh: 'Raft 组' }) : path,
                 ),
               ].map(([path, own]) => (
-                <p key={path ?? ''} className="wrap-anywhere text-[12px] text-muted">
+                <p key={path ?? ''} className="wrap-anywhere text-xs text-muted">
                   {[own.flatMap(({ host, group }) => (host && !group ? host : [])).join(', '), path]
                     .filter(Boolean)
                     .join(':')}

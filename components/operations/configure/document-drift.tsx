@@ -43,7 +43,7 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
     ignoring.run({ clusterId, items: [{ key: of, name }], ignored: true });
   return (
     <Panel
-      title={<span className="font-mono text-[13px]">{key}</span>}
+      title={<span className="font-mono text-sm">{key}</span>}
       actions={
         mayEdit ? (
           <>

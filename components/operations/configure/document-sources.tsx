@@ -40,7 +40,7 @@ export function DocumentSources({
             : null}
         </Notice>
       )}
-      <div className="flex flex-wrap items-center gap-x-3 gap-y-2 text-[13px]">
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-2 text-sm">
         {children}
         <span className="ml-auto flex items-center gap-1 text-muted">
           <span className="max-lg:hidden">
@@ -53,7 +53,7 @@ export function DocumentSources({
           </Button>
         </span>
       </div>
-      <div className="flex flex-wrap gap-x-4 gap-y-1 text-[13px] empty:hidden">
+      <div className="flex flex-wrap gap-x-4 gap-y-1 text-sm empty:hidden">
         {unusual.map((d) => (
           <span key={d.key} className="flex items-center gap-1.5">
             <span className="font-mono">{d.key}</span>
@@ -79,7 +79,7 @@ export function DocumentSources({
           <ul>
             {troubled.map((d) => (
               <li key={d.key}>
-                <span className="font-mono text-[13px]">{d.key}</span>
+                <span className="font-mono text-sm">{d.key}</span>
                 {d.problem ? `: ${t(d.problem)}` : null}
               </li>
             ))}

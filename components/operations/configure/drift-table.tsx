@@ -60,15 +60,15 @@ function Row({ item, withGroup, busy, onIgnore }: RowProps) {
   );
   return (
     <tr>
-      <Td className="wrap-break-word font-mono text-[13px]">{name}</Td>
-      <Td className="font-mono text-[13px]">{value(stored)}</Td>
-      {withGroup ? <Td className="font-mono text-[13px]">{value(group)}</Td> : null}
-      <Td className="font-mono text-[13px]">
+      <Td className="wrap-break-word font-mono text-sm">{name}</Td>
+      <Td className="font-mono text-sm">{value(stored)}</Td>
+      {withGroup ? <Td className="font-mono text-sm">{value(group)}</Td> : null}
+      <Td className="font-mono text-sm">
         {files.map((file) => (
           <span key={file.host} className="block">
             <span className="text-muted">{file.host}</span> {value(file.value)}
             {file.notInEffect ? (
-              <span className="pl-2 font-sans text-[12px] text-muted">
+              <span className="pl-2 font-sans text-xs text-muted">
                 {t({ en: 'not in effect', zh: '未生效' })}
               </span>
             ) : null}
@@ -77,7 +77,7 @@ function Row({ item, withGroup, busy, onIgnore }: RowProps) {
       </Td>
       <Td className="text-right">
         {ignored ? (
-          <span className="pr-2 text-[12px] text-muted">
+          <span className="pr-2 text-xs text-muted">
             {ignored.by}, {when.time(ignored.at)}
           </span>
         ) : null}

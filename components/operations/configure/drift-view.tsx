@@ -112,7 +112,7 @@ export function DriftView() {
           <summary>{t({ en: `${ignored.length} ignored`, zh: `已忽略 ${ignored.length} 项` })}</summary>
           <div className="flex flex-col gap-3 pt-2">
             {[...groupBy(ignored, ({ key }) => key)].map(([key, items]) => (
-              <Panel key={key} title={<span className="font-mono text-[13px]">{key}</span>}>
+              <Panel key={key} title={<span className="font-mono text-sm">{key}</span>}>
                 <IgnoredDrift items={items} onReport={takeItems} />
               </Panel>
             ))}

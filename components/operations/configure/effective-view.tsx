@@ -47,13 +47,13 @@ export function EffectiveView({ text, aliases, first }: Props) {
       <Table label={t({ en: `Effective values of ${alias}`, zh: `${alias} 的实际取值` })} heads={heads}>
         {effectiveRows(text, alias).map((row) => (
           <tr key={row.name}>
-            <Td className="font-mono text-[13px]">{row.name}</Td>
-            <Td className="break-all font-mono text-[13px]">{shown(row.name, row.value)}</Td>
-            <Td className="text-[13px]">
+            <Td className="font-mono text-sm">{row.name}</Td>
+            <Td className="break-all font-mono text-sm">{shown(row.name, row.value)}</Td>
+            <Td className="text-sm">
               {t({ en: `line ${row.line}`, zh: `第 ${row.line} 行` })}{' '}
               <span className="break-all font-mono">{row.key}</span>
             </Td>
-            <Td className="text-[13px] text-muted">
+            <Td className="text-sm text-muted">
               {row.losers.map((loser) => (
                 <span key={loser.line} className="block break-all">
                   {t({ en: `line ${loser.line}`, zh: `第 ${loser.line} 行` })}{' '}

@@ -46,7 +46,7 @@ export function LiveFindings({ of }: { of: (finding: Finding) => boolean }) {
           <FindingList findings={findings} />
         </div>
       ) : checking ? null : (
-        <p className="px-4 pb-2 text-[13px] text-muted">{t({ en: 'No issues found.', zh: '没有问题。' })}</p>
+        <p className="px-4 pb-2 text-sm text-muted">{t({ en: 'No issues found.', zh: '没有问题。' })}</p>
       )}
     </details>
   );

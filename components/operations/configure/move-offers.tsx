@@ -28,7 +28,7 @@ export function MoveOffers({
             <Button small onClick={() => onChoose(offer)}>
               {t({ en: 'Move the files…', zh: '迁移文件…' })}
             </Button>
-            <span className="wrap-anywhere font-mono text-[13px]">
+            <span className="wrap-anywhere font-mono text-sm">
               {offer.alias} {offer.parameter} → {offer.to}
             </span>
           </li>

@@ -84,7 +84,7 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
         <fieldset>
           <legend className="font-medium">{t({ en: 'Nodes', zh: '节点' })}</legend>
           {aliases.length > 2 ? (
-            <label className="flex w-fit items-center gap-1.5 text-[13px]">
+            <label className="flex w-fit items-center gap-1.5 text-sm">
               <input
                 type="checkbox"
                 checked={left.length === 0}
@@ -93,7 +93,7 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
               {t({ en: 'Select all', zh: '全选' })}
             </label>
           ) : null}
-          <div className="flex flex-wrap gap-x-4 font-mono text-[13px]">
+          <div className="flex flex-wrap gap-x-4 font-mono text-sm">
             {aliases.map((alias) => (
               <label key={alias} className="flex items-center gap-1.5">
                 <input
@@ -106,7 +106,7 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
             ))}
           </div>
           {!isStored && chosen.length > 0 && left.length > 0 ? (
-            <p className="pt-1 text-[13px] text-muted">
+            <p className="pt-1 text-sm text-muted">
               {t({ en: 'Only the selected nodes change.', zh: '只修改选中的节点。' })}
               {edited
                 ? t({

@@ -7,7 +7,7 @@ import { useT } from '@/lib/core/i18n/client';
 /** Lists command-line options, each with its node. */
 export function OverrideList({ overrides }: { overrides: Override[] }) {
   return (
-    <ul className="max-h-40 overflow-auto font-mono text-[13px]">
+    <ul className="max-h-40 overflow-auto font-mono text-sm">
       {overrides.map(({ alias, name, value }) => (
         <li key={`${alias} ${name}`} className="wrap-anywhere">{`${alias}: -${name} ${value}`}</li>
       ))}

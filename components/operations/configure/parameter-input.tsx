@@ -10,7 +10,7 @@ import type { Text } from '@/lib/core/text';
 
 /** Classes for an input in a dense row. */
 export const cellClass =
-  'h-7 min-w-0 scroll-mt-28 scroll-mb-20 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px] placeholder:text-muted disabled:border-line disabled:bg-ground aria-invalid:border-failed aria-invalid:ring-1 aria-invalid:ring-failed';
+  'h-7 min-w-0 scroll-mt-28 scroll-mb-20 rounded border border-line-strong bg-panel px-1.5 font-mono text-sm placeholder:text-muted disabled:border-line disabled:bg-ground aria-invalid:border-failed aria-invalid:ring-1 aria-invalid:ring-failed';
 
 /** A text input in a dense row, for names and values that no browser should complete or correct. */
 export function CellInput({ className, ...rest }: InputHTMLAttributes<HTMLInputElement>) {
@@ -144,7 +144,7 @@ function Line({
         {...(required ? {} : { onEmpty: () => onChange(undefined) })}
       />
       {parameter?.unit ? (
-        <span className="pointer-events-none absolute right-2 text-[12px] text-muted">
+        <span className="pointer-events-none absolute right-2 text-xs text-muted">
           {t(unitText(parameter.unit))}
         </span>
       ) : null}

@@ -23,10 +23,10 @@ export function RawView({ document }: { document: CurrentDocument }) {
   const entries = entriesIn(document.kind, typed).length;
   return (
     <Panel
-      title={<span className="font-mono text-[13px]">{document.key}</span>}
+      title={<span className="font-mono text-sm">{document.key}</span>}
       actions={
         <>
-          <span className="text-[13px] text-muted">
+          <span className="text-sm text-muted">
             {t({ en: `${entries} entries`, zh: `${entries} 个条目` })}
           </span>
           {/\r|^\uFEFF/.test(text) && isEditable(config.mayEdit, document) ? (
@@ -43,7 +43,7 @@ export function RawView({ document }: { document: CurrentDocument }) {
       }
     >
       {document.source === 'group' ? (
-        <p className="px-4 pt-2 text-[13px] text-muted">
+        <p className="px-4 pt-2 text-sm text-muted">
           {t({
             en: 'Comments that you type here are not saved, because the controllers’ Raft group stores settings but not comments. Comments that are already in the config files are kept.',
             zh: 'Raft 组只保存配置项，在此输入的注释不会保存；各控制节点文件中已有的注释会保留。',
@@ -52,7 +52,7 @@ export function RawView({ document }: { document: CurrentDocument }) {
       ) : null}
       <textarea
         aria-label={t({ en: `Text of ${document.key}`, zh: `${document.key} 的文本` })}
-        className="block w-full resize-y bg-panel px-4 py-2 font-mono text-[13px] text-ink"
+        className="block w-full resize-y bg-panel px-4 py-2 font-mono text-sm text-ink"
         rows={Math.min(24, text.split('\n').length + 2)}
         wrap="off"
         spellCheck={false}
@@ -63,7 +63,7 @@ export function RawView({ document }: { document: CurrentDocument }) {
       />
       {draft ? (
         <div className="border-line border-t">
-          <h3 className="px-4 pt-2 font-medium text-[13px]">
+          <h3 className="px-4 pt-2 font-medium text-sm">
             {t({ en: 'Changes from the current version', zh: '与当前版本的差异' })}
           </h3>
           <DiffView

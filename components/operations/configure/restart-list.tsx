@@ -4,7 +4,7 @@ import { groupBy } from '@/lib/core/group-by';
 /** Nodes that need a restart, grouped by the parameters that require it. */
 export function RestartList({ nodes }: { nodes: RestartNeed[] }) {
   return (
-    <ul className="text-[13px]">
+    <ul className="text-sm">
       {[...groupBy(nodes, ({ names }) => names.join(', '))].map(([names, own]) => (
         <li key={names} className="flex flex-wrap gap-x-3">
           {own.map(({ alias }) => (

@@ -66,7 +66,7 @@ export function RestartMarks({ marks, brief }: { marks: RestartMarkView[]; brief
       })}
     >
       {brief ? null : (
-        <ul className="max-h-60 overflow-y-auto font-mono text-[13px]">
+        <ul className="max-h-60 overflow-y-auto font-mono text-sm">
           {marks.map(({ alias, revision, open }) => (
             <li key={alias}>
               {`${alias} (#${revision})`}{' '}

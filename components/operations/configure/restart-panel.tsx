@@ -83,7 +83,7 @@ function OnlineOffers({ review }: { review: ConfigReview }) {
           en: 'Also set these values on the running nodes: ',
           zh: '同时在运行中的节点上设置，立即生效：',
         })}
-        <span className="font-mono text-[13px]">{names}</span>
+        <span className="font-mono text-sm">{names}</span>
       </span>
     </CheckboxField>
   );

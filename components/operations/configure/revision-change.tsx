@@ -20,9 +20,9 @@ function Edit({ edit }: { edit: RevisionEdit }): ReactNode {
   const t = useT();
   const { name, where } = edit;
   return (
-    <span className="wrap-anywhere line-clamp-2 font-mono text-[13px]">
+    <span className="wrap-anywhere line-clamp-2 font-mono text-sm">
       <span className="font-semibold">{name}</span> {t(valuesOf(edit))}
-      {where ? <span className="font-sans text-[12px] text-muted"> · {where}</span> : null}
+      {where ? <span className="font-sans text-xs text-muted"> · {where}</span> : null}
     </span>
   );
 }
@@ -45,7 +45,7 @@ export function RevisionChange({ revision }: { revision: ListedRevision }): Reac
       {edits.slice(0, SHOWN).map((edit) => (
         <Edit key={JSON.stringify(edit)} edit={edit} />
       ))}
-      <span className="wrap-anywhere line-clamp-1 text-[13px] text-muted" title={remark}>
+      <span className="wrap-anywhere line-clamp-1 text-sm text-muted" title={remark}>
         {remark}
       </span>
     </div>

@@ -39,7 +39,7 @@ export function RevisionHandEdits({ diffs, fate }: Props): ReactNode {
     <Panel>
       <div className="px-4 py-2">
         <Fold title={title} open={edits.length <= 2}>
-          <Table label={title} heads={heads} bodyClass="font-mono text-[13px]">
+          <Table label={title} heads={heads} bodyClass="font-mono text-sm">
             {edits.map(({ key, name, before, after }) => (
               <tr key={`${key} ${name} ${after}`}>
                 <Td>{key}</Td>

@@ -140,9 +140,7 @@ function Row({ revision, newest, chosen, onChoose }: RowProps) {
       </Td>
       <Td className="whitespace-nowrap">
         <Badge tone={revisionStates[status].tone}>{t(revisionStates[status].text)}</Badge>
-        {newest ? (
-          <span className="ml-2 text-[12px] text-muted">{t({ en: 'current', zh: '当前' })}</span>
-        ) : null}
+        {newest ? <span className="ml-2 text-xs text-muted">{t({ en: 'current', zh: '当前' })}</span> : null}
       </Td>
       <Td>
         <span className="block max-w-28 truncate" title={author}>

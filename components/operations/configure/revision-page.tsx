@@ -71,7 +71,7 @@ function Head({ revision }: { revision: RevisionView }) {
         </>
       }
     >
-      <dl className="grid grid-cols-[8rem_minmax(0,1fr)] gap-y-1 p-4 text-[13px]">
+      <dl className="grid grid-cols-[8rem_minmax(0,1fr)] gap-y-1 p-4 text-sm">
         <dt className="text-muted">{t({ en: 'Kind', zh: '类型' })}</dt>
         <dd>{t(kindText(kind, revertOf))}</dd>
         <dt className="text-muted">{t({ en: 'Author', zh: '修改人' })}</dt>

@@ -25,12 +25,12 @@ export function SubTabs({ sections }: { sections: NavSection[] }) {
     const page = href.replace(`/clusters/${clusterId}/config/`, '');
     if (edited.includes(page))
       return (
-        <span className="rounded bg-starting-ground px-1.5 text-[12px] text-starting">
+        <span className="rounded bg-starting-ground px-1.5 text-xs text-starting">
           {t({ en: 'edited', zh: '已修改' })}
         </span>
       );
     return counts[page] ? (
-      <span className="rounded bg-raised px-1.5 text-[12px] text-muted">{counts[page]}</span>
+      <span className="rounded bg-raised px-1.5 text-xs text-muted">{counts[page]}</span>
     ) : null;
   };
   return <PageTabs sections={sections} markOf={markOf} secondary />;

@@ -23,7 +23,7 @@ export function UnfinishedLines() {
           zh: '您输入的一行尚未加入本次修改',
         })}
       >
-        <p className="wrap-anywhere font-mono text-[13px]">
+        <p className="wrap-anywhere font-mono text-sm">
           {renames
             ? `${renames} → ${typedKey(line)}`
             : `${typedKey({ ...line, name: name || '…' })}=${value ? shownValue(name.trim(), value) : '…'}`}{' '}

@@ -30,11 +30,11 @@ export function AdviceList({ advice, spec, onChange }: Props) {
         {open.map((a) => (
           <li key={keyOf(a)} className="flex items-start gap-2 px-3 py-2">
             <div className="min-w-0 flex-1">
-              <p className="break-all font-mono text-[13px]">
+              <p className="break-all font-mono text-sm">
                 {a.qualifier ? `${a.qualifier}.` : ''}
                 {a.name}: {valueNow(spec, a) ?? '–'} → {a.value}
               </p>
-              <p className="text-[12px] text-muted">
+              <p className="text-xs text-muted">
                 {a.file} · {t(a.reason)}
               </p>
             </div>

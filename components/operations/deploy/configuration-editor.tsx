@@ -160,7 +160,7 @@ function Findings({ check, busy, failed, moveToFreePorts }: FindingsProps) {
       {problems.map((problem) => (
         <div key={problem.path} className="p-3">
           <Notice kind="error" title={t(problem.text)}>
-            <span className="font-mono text-[12px]">{problem.path}</span>
+            <span className="font-mono text-xs">{problem.path}</span>
           </Notice>
         </div>
       ))}

@@ -71,7 +71,7 @@ export function DeployOptionFields({ states, value, onChange }: Props) {
             >
               {t(words[name].label)}
             </CheckboxField>
-            <p id={`${id}-${name}`} className="break-words pl-6 text-[13px] text-muted">
+            <p id={`${id}-${name}`} className="break-words pl-6 text-sm text-muted">
               {t(obstacle ?? words[name].about)}
               {obstacle || lines.length === 0 ? null : (
                 <code className="block text-xs">{lines.join(' ')}</code>

@@ -22,7 +22,7 @@ export function FilePreview({ files, expansions }: { files: RenderedFile[]; expa
           {t({ en: 'Show the files of each host', zh: '查看各主机的文件' })}
         </summary>
         <div className="border-line border-t grid grid-cols-[13rem_minmax(0,1fr)]">
-          <ul className="border-line border-r p-2 text-[13px]">
+          <ul className="border-line border-r p-2 text-sm">
             {hosts.map((host) => (
               <li key={host}>
                 <p className="px-2 pt-1 font-medium">{host}</p>
@@ -53,12 +53,12 @@ export function FilePreview({ files, expansions }: { files: RenderedFile[]; expa
           </ul>
           {file ? (
             <div className="min-w-0">
-              <p className="flex items-center gap-2 border-line border-b px-3 py-1 font-mono text-[12px] text-muted">
+              <p className="flex items-center gap-2 border-line border-b px-3 py-1 font-mono text-xs text-muted">
                 {file.address} · {file.name}
                 <CopyButton text={file.content} />
               </p>
               {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-              <pre tabIndex={0} className="max-h-96 overflow-auto p-3 font-mono text-[12px]">
+              <pre tabIndex={0} className="max-h-96 overflow-auto p-3 font-mono text-xs">
                 {file.content}
               </pre>
             </div>
@@ -84,14 +84,14 @@ function Expansions({ rows }: { rows: Expansion[] }) {
           zh: '针对特定节点的配置及其适用的节点',
         })}
       </h3>
-      <ul className="flex flex-col gap-2 text-[13px]">
+      <ul className="flex flex-col gap-2 text-sm">
         {rows.map((row) => (
           <li key={row.line}>
             <p className="font-mono">{row.line}</p>
             {row.nodes.length === 0 ? (
               <p className="text-attention">{t({ en: 'matches no node', zh: '未匹配任何节点' })}</p>
             ) : null}
-            <ul className="pl-4 font-mono text-[12px] text-muted">
+            <ul className="pl-4 font-mono text-xs text-muted">
               {row.nodes.map((node) => (
                 <li key={node.alias}>
                   {node.alias} → {node.value}

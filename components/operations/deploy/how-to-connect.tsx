@@ -41,7 +41,7 @@ export async function HowToConnect({ cluster, hasAnswered }: Props): Promise<Rea
           <dt className="text-muted">{t({ en: 'Addresses', zh: '地址' })}</dt>
           <dd className="grid max-w-4xl gap-x-4 xl:grid-cols-3">
             {nodes.slice(0, LISTED).map(({ alias, host, port }) => (
-              <span key={alias} className="flex flex-wrap items-center gap-x-1 text-[13px]">
+              <span key={alias} className="flex flex-wrap items-center gap-x-1 text-sm">
                 <code className="break-all">{`${host}:${port}`}</code>
                 <CopyButton
                   text={`${host}:${port}`}
@@ -83,7 +83,7 @@ export async function HowToConnect({ cluster, hasAnswered }: Props): Promise<Rea
             {connectionSnippets(spec, consoleUser, https).map(({ name: language, code }, at) => (
               <Fold key={language} title={language} open={at === 0}>
                 <div className="flex items-start gap-1 rounded bg-raised p-2">
-                  <pre className="wrap-anywhere min-w-0 flex-1 whitespace-pre-wrap font-mono text-[12px]">
+                  <pre className="wrap-anywhere min-w-0 flex-1 whitespace-pre-wrap font-mono text-xs">
                     {code}
                   </pre>
                   <CopyButton text={code} />

@@ -68,7 +68,7 @@ export function LayoutChoice({ spec, check, onChange }: Props) {
           <span>
             <span className="mr-2 font-medium">{t(layout.title)}</span>
             {layout.isProposed ? <Badge>{t({ en: 'recommended', zh: '推荐' })}</Badge> : null}
-            <span id={`layout-${at}`} className="block text-[13px] text-muted">
+            <span id={`layout-${at}`} className="block text-sm text-muted">
               {t(layout.about)}
             </span>
           </span>

@@ -129,7 +129,7 @@ function LicenceTable({ licences, inPackage, chosen, isFaulty, busy, onChoose }:
           <tr key={sha256}>
             <Td>
               {client}
-              <p className="wrap-anywhere text-[12px] text-muted" title={`SHA-256 ${sha256}`}>
+              <p className="wrap-anywhere text-xs text-muted" title={`SHA-256 ${sha256}`}>
                 {t(
                   kind === 'community'
                     ? { en: 'community', zh: '社区版' }
@@ -144,7 +144,7 @@ function LicenceTable({ licences, inPackage, chosen, isFaulty, busy, onChoose }:
                 en: maxNodes === 1 ? '1 node' : `${limit(maxNodes)} nodes`,
                 zh: `${limit(maxNodes)} 个节点`,
               })}
-              <p className="text-[12px] text-muted">
+              <p className="text-xs text-muted">
                 {t({
                   en: `${limit(maxCores)} cores and ${limit(maxMemoryGb)} GB each`,
                   zh: `每节点 ${limit(maxCores)} 核、${limit(maxMemoryGb)} GB`,

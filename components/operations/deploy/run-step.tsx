@@ -99,7 +99,7 @@ export function RunStep(props: Props) {
         <Fold title={t({ en: 'Run this step separately', zh: '单独执行此步骤' })}>
           <div className="flex flex-wrap items-center gap-3">
             <Button small {...ownRun} />
-            <span className="text-[13px] text-muted">{t(isLast ? again : optional)}</span>
+            <span className="text-sm text-muted">{t(isLast ? again : optional)}</span>
           </div>
         </Fold>
       ) : null}

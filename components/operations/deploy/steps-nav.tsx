@@ -25,7 +25,7 @@ export async function StepsNav({ clusterId, current, marks }: Props) {
   const t = await getT();
   return (
     <nav aria-label={t({ en: 'Deployment steps', zh: '部署步骤' })}>
-      <ol className="flex gap-0.5 border-line border-b pb-3 flex-wrap max-lg:text-[13px]">
+      <ol className="flex gap-0.5 border-line border-b pb-3 flex-wrap max-lg:text-sm">
         {wizardSteps.map((step, i) => {
           const mark = marks[step.slug];
           const Icon = mark === 'faulty' ? TriangleAlert : Check;
@@ -43,7 +43,7 @@ export async function StepsNav({ clusterId, current, marks }: Props) {
                 <span
                   aria-hidden
                   className={cx(
-                    'grid size-6 shrink-0 place-items-center rounded-full border text-[13px]',
+                    'grid size-6 shrink-0 place-items-center rounded-full border text-sm',
                     here && mark !== 'faulty' ? 'border-accent bg-accent text-accent-ink' : states[mark].look,
                   )}
                 >
@@ -51,7 +51,7 @@ export async function StepsNav({ clusterId, current, marks }: Props) {
                 </span>
                 <span className="whitespace-nowrap">
                   {t(step.title)}
-                  <span className="block font-normal text-[12px] text-muted">
+                  <span className="block font-normal text-xs text-muted">
                     <UnsavedMark slug={step.slug}>
                       {t(here && mark === 'open' ? { en: 'current', zh: '当前步骤' } : states[mark].word)}
                     </UnsavedMark>

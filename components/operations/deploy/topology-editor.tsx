@@ -22,8 +22,7 @@ interface Props {
   onChange: (spec: ClusterSpec) => void;
 }
 
-const cell =
-  'h-7 rounded border disabled:opacity-60 border-line-strong bg-panel px-1.5 font-mono text-[13px]';
+const cell = 'h-7 rounded border disabled:opacity-60 border-line-strong bg-panel px-1.5 font-mono text-sm';
 
 function freeAlias(spec: ClusterSpec, role: Role): string {
   const taken = new Set(spec.nodes.map((n) => n.alias));
@@ -64,7 +63,7 @@ export function TopologyEditor({ spec, claims, onChange }: Props) {
           </CheckboxField>
         ) : null}
         {spec.hosts.map((host, i) => (
-          <label key={host.address} className="flex items-center gap-2 text-[13px]">
+          <label key={host.address} className="flex items-center gap-2 text-sm">
             {t({ en: `publicName of ${host.name}`, zh: `${host.name} 的 publicName` })}
             <input
               className={`${cell} w-28`}

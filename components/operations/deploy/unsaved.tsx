@@ -42,7 +42,5 @@ export function UnsavedMark({ slug, children }: { slug: WizardSlug; children: st
   const t = useT();
   const { unsaved } = useWizardEdits();
   if (!unsaved.some((part) => part === slug)) return children;
-  return (
-    <span className="font-normal text-[12px] text-attention">{t({ en: 'not saved', zh: '未保存' })}</span>
-  );
+  return <span className="font-normal text-xs text-attention">{t({ en: 'not saved', zh: '未保存' })}</span>;
 }

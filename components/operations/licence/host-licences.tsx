@@ -28,7 +28,7 @@ function FileCells({ file, at }: { file: LicenceFile; at: number }) {
   const t = useT();
   return (
     <>
-      <Td className="font-mono text-[12px]" title={file.sha256}>
+      <Td className="font-mono text-xs" title={file.sha256}>
         {file.name} <span className="text-muted">{file.sha256.slice(0, 12)}…</span>
       </Td>
       {file.terms ? (
@@ -52,7 +52,7 @@ function HostRows({ host, at, busy, onPutBack }: { host: HostLicence } & Omit<Pr
     <>
       <tr>
         <Td rowSpan={kept.length + 1}>
-          {address} <span className="font-mono text-[12px] text-muted">{dir}/server</span>
+          {address} <span className="font-mono text-xs text-muted">{dir}/server</span>
         </Td>
         {file ? <FileCells file={file} at={at} /> : <Td colSpan={3}>{error ? t(error.text) : ''}</Td>}
         <Td>
@@ -137,7 +137,7 @@ export function HostLicences({ stored, ...props }: Props & { stored: StoredLicen
         <p className="px-3 py-2">
           {t({ en: 'Recorded in Deck: ', zh: 'Deck 登记：' })}
           {stored.client}, {stored.expiration}{' '}
-          <span className="font-mono text-[12px] text-muted">
+          <span className="font-mono text-xs text-muted">
             {stored.fileName} · {stored.sha256.slice(0, 12)}…
           </span>
         </p>

@@ -39,7 +39,7 @@ function GroupRow({ same, at }: { same: [NodeLicence, ...NodeLicence[]]; at: num
       details={
         <>
           {loaded ? <Terms terms={loaded} /> : null}
-          <ul className="text-[13px]">
+          <ul className="text-sm">
             {same.map(({ alias, address, port, error }) => (
               <li key={alias}>
                 {alias} <span className="font-mono text-muted">{`${address}:${port}`}</span>{' '}

@@ -23,7 +23,7 @@ export function Expiry({ last, at }: { last: string; at: number }) {
   return (
     <>
       <span className="whitespace-nowrap">{last}</span>{' '}
-      <span className="whitespace-nowrap text-[13px] text-muted">{left}</span>
+      <span className="whitespace-nowrap text-sm text-muted">{left}</span>
     </>
   );
 }

@@ -11,7 +11,7 @@ export function Terms({ terms, at }: { terms: LicenceTerms; at?: number }): Reac
   const t = useT();
   const term = (name: keyof typeof termWords, value: ReactNode, className?: string): ReactNode => (
     <div>
-      <dt className="text-[13px] text-muted">{t(termWords[name])}</dt>
+      <dt className="text-sm text-muted">{t(termWords[name])}</dt>
       <dd className={className}>{value}</dd>
     </div>
   );

@@ -31,7 +31,7 @@ export function BackupLocations({ backup }: { backup: BackupView }): ReactNode {
   const t = useT();
   const locations = backup.places;
   return (
-    <div className="text-[13px]">
+    <div className="text-sm">
       <p className="text-muted">
         {t({
           en: `${counted(locations.length, 'location')} on the hosts`,

@@ -68,9 +68,7 @@ export function RestoreDialog(props: { clusterId: string; id: string; onClose: (
               />
               <span>
                 {t(text)}
-                <span className="block text-[13px] text-muted">
-                  {t(controllers ? help : serverHelp[part])}
-                </span>
+                <span className="block text-sm text-muted">{t(controllers ? help : serverHelp[part])}</span>
               </span>
             </label>
           ))}

@@ -98,7 +98,7 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
                 />
                 <span>
                   {t(each.text)}
-                  <span className="block text-[13px] text-muted">{t(each.help)}</span>
+                  <span className="block text-sm text-muted">{t(each.help)}</span>
                 </span>
               </label>
             ))}

@@ -88,7 +88,7 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
       <HostFields view={view} free={free} zones={zones} choice={choice} choose={choose} />
       <NodeRows clusterId={view.clusterId} nodes={nodes} sizing={sizing} onChange={setNodes} />
       {problems.length > 0 ? (
-        <ul className="text-[13px] text-muted">
+        <ul className="text-sm text-muted">
           {problems.map((each) => (
             <li key={each.id}>
               <span className="font-mono">{each.address}</span>: {each.problem ? t(each.problem) : null}

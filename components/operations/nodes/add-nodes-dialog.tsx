@@ -119,7 +119,7 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
             checked={choice.hosts.includes(host.address)}
             onChange={() => choose({ hosts: toggled(choice.hosts, host.address) })}
           >
-            {host.name} <span className="font-mono text-[13px] text-muted">{host.address}</span>
+            {host.name} <span className="font-mono text-sm text-muted">{host.address}</span>
           </CheckboxField>
         ))}
       </fieldset>

@@ -98,7 +98,7 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
             disabled={problem !== undefined}
             onChange={(on) => choose(address, on)}
           >
-            <span className="font-mono text-[13px]">{address}</span>
+            <span className="font-mono text-sm">{address}</span>
             {problem ? <span className="text-muted"> ({t(problem)})</span> : null}
           </CheckboxField>
         ))}

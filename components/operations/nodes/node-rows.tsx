@@ -9,7 +9,7 @@ import type { NodeMemory, SizedNode, Sizing } from '@/lib/core/topology/change-n
 import { isWorker } from '@/lib/core/topology/nodes';
 
 const cell =
-  'h-7 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px] aria-invalid:border-failed';
+  'h-7 rounded border border-line-strong bg-panel px-1.5 font-mono text-sm aria-invalid:border-failed';
 
 interface Props {
   clusterId: string;
@@ -46,7 +46,7 @@ export function NodeRows({ clusterId, nodes, sizing, onChange }: Props): ReactNo
               />
             </Td>
             <Td className="whitespace-nowrap">{t(roleWords[node.role])}</Td>
-            <Td className="font-mono text-[13px]">{node.host}</Td>
+            <Td className="font-mono text-sm">{node.host}</Td>
             <Td className="px-1.5 py-1">
               <input
                 className={`${cell} w-20`}
@@ -67,7 +67,7 @@ export function NodeRows({ clusterId, nodes, sizing, onChange }: Props): ReactNo
                 />
               </Td>
             ) : (
-              <Td className="font-mono text-[13px]">{sizing.memory[at]?.value || '–'}</Td>
+              <Td className="font-mono text-sm">{sizing.memory[at]?.value || '–'}</Td>
             )}
           </tr>
         ))}
@@ -98,7 +98,7 @@ function MemoryField({ number, memory, onType }: FieldProps): ReactNode {
         value={memory?.value ?? ''}
         onChange={(e) => onType(e.target.value.normalize('NFKC').trim())}
       />
-      <p id={id} aria-live="polite" className="not-empty:pt-1 text-[13px] text-failed">
+      <p id={id} aria-live="polite" className="not-empty:pt-1 text-sm text-failed">
         {memory?.problem ? t(memory.problem) : null}
       </p>
     </>
@@ -113,7 +113,7 @@ function HostMemory({ clusterId, hosts }: { clusterId: string; hosts: Sizing['ho
     t({ en: `${gb} of ${ram} GB on ${address}`, zh: `${address} 上 ${gb} / ${ram} GB` }),
   );
   return (
-    <p className="text-[13px] text-muted">
+    <p className="text-sm text-muted">
       {t({
         en: `All nodes together may then use ${sums.join(', ')}. `,
         zh: `添加后各节点的内存上限合计：${sums.join('，')}。`,

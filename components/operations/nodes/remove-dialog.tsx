@@ -28,7 +28,7 @@ export default function RemoveDialog({ view, nodeChange, selected, onClose, onCh
     <Dialog open wide onClose={onClose} title={t({ en: 'Remove nodes', zh: '移除节点' })}>
       <div className="flex flex-col gap-4">
         <p>
-          <span className="font-mono text-[13px]">{aliases.join(', ')}</span>
+          <span className="font-mono text-sm">{aliases.join(', ')}</span>
         </p>
         {led.length > 0 ? (
           <p>

@@ -19,9 +19,9 @@ export function RestoredParts({ revision, nodeChange, left }: Props) {
     <Panel title={t({ en: `Revert the nodes to revision ${revision}`, zh: `恢复修订 ${revision} 的节点` })}>
       <dl className="grid grid-cols-[10rem_minmax(0,1fr)] gap-y-1 p-4">
         <dt className="text-muted">{t({ en: 'Nodes to add back', zh: '重新添加' })}</dt>
-        <dd className="break-words font-mono text-[13px]">{added.join(', ') || '–'}</dd>
+        <dd className="break-words font-mono text-sm">{added.join(', ') || '–'}</dd>
         <dt className="text-muted">{t({ en: 'Removed', zh: '移除' })}</dt>
-        <dd className="break-words font-mono text-[13px]">{nodeChange.remove.join(', ') || '–'}</dd>
+        <dd className="break-words font-mono text-sm">{nodeChange.remove.join(', ') || '–'}</dd>
         <dt className="text-muted">{t({ en: 'Not reverted', zh: '不恢复' })}</dt>
         <dd>
           {left.length === 0
@@ -33,7 +33,7 @@ export function RestoredParts({ revision, nodeChange, left }: Props) {
           <ul>
             {left.map(({ key, names }) => (
               <li key={key} className="break-words">
-                <span className="font-mono text-[13px]">{key}</span>{' '}
+                <span className="font-mono text-sm">{key}</span>{' '}
                 <span className="text-muted">{names.join(', ')}</span>
               </li>
             ))}

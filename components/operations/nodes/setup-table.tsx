@@ -89,12 +89,12 @@ export function SetupTable({ view, nodeChange, mayEdit, selected, onSelect, onKe
                     )}
                   </Td>
                 ) : null}
-                <Td className="font-mono text-[13px]">{node.alias}</Td>
+                <Td className="font-mono text-sm">{node.alias}</Td>
                 <Td>{t(roleWords[node.role])}</Td>
                 <Td>
-                  {names.get(node.host)} <span className="font-mono text-[13px] text-muted">{node.host}</span>
+                  {names.get(node.host)} <span className="font-mono text-sm text-muted">{node.host}</span>
                 </Td>
-                <Td className="text-right font-mono text-[13px] tabular-nums">{node.port}</Td>
+                <Td className="text-right font-mono text-sm tabular-nums">{node.port}</Td>
                 {groups ? <Td>{node.computeGroup}</Td> : null}
                 {zones ? <Td>{node.zone}</Td> : null}
                 <Td>{isNew ? null : <State view={view} alias={node.alias} />}</Td>

@@ -25,7 +25,7 @@ function Paths({ paths }: { paths: string[] }) {
           zh: '以下路径将被更改，Deck 会保留其现有内容。',
         })}
       </p>
-      <pre className="whitespace-pre-wrap break-all font-mono text-[13px]">{listOf(paths, '\n')}</pre>
+      <pre className="whitespace-pre-wrap break-all font-mono text-sm">{listOf(paths, '\n')}</pre>
     </div>
   ) : null;
 }

@@ -51,7 +51,7 @@ export function NodePluginsPanel({ clusterId, mayOperate }: { clusterId: string;
       actions={
         <>
           {data ? (
-            <span className="text-[13px] text-muted">
+            <span className="text-sm text-muted">
               {t({ en: 'Checked ', zh: '检查时间：' })}
               <Time at={data.at} />
             </span>

@@ -66,7 +66,7 @@ export function PluginTable({ nodes, onPreload }: Props) {
             details={
               <>
                 <p>{t({ en: `Nodes: ${aliases.join(', ')}`, zh: `节点：${aliases.join('、')}` })}</p>
-                {path ? <p className="font-mono text-[12px]">{path}</p> : null}
+                {path ? <p className="font-mono text-xs">{path}</p> : null}
                 <p className="text-muted">
                   {t({
                     en: 'A plugin fits if its first three version numbers equal the server’s. A plugin that was loaded by hand is gone after a restart, and a node whose scheduled jobs need it does not start.',

@@ -75,7 +75,7 @@ export function PreloadDialog({ clusterId, name, onClose }: Props) {
       {({ diffs }) =>
         diffs.map(({ key, lines }) => (
           <div key={key}>
-            <p className="font-mono text-[13px]">{key}</p>
+            <p className="font-mono text-sm">{key}</p>
             {/* The lines around the change may hold secrets. */}
             <DiffView lines={lines.filter(({ op }) => op === 'add' || op === 'remove')} label={key} />
           </div>

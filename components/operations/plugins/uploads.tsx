@@ -101,7 +101,7 @@ export function Uploads({ clusterId, files, mayInstall }: Props) {
               columns={4}
               title={
                 <>
-                  {file.name} <span className="font-mono text-[12px] text-muted">{file.fileName}</span>
+                  {file.name} <span className="font-mono text-xs text-muted">{file.fileName}</span>
                 </>
               }
               details={
@@ -110,7 +110,7 @@ export function Uploads({ clusterId, files, mayInstall }: Props) {
                     {t({ en: `Uploaded by ${file.createdBy}`, zh: `由 ${file.createdBy} 上传` })} ·{' '}
                     <Time at={file.createdAt} /> · {formatBytes(file.sizeBytes)}
                   </p>
-                  <p className="wrap-anywhere font-mono text-[12px] text-muted">SHA-256 {file.sha256}</p>
+                  <p className="wrap-anywhere font-mono text-xs text-muted">SHA-256 {file.sha256}</p>
                 </>
               }
             >

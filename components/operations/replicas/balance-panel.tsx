@@ -83,7 +83,7 @@ export function BalancePanel({ nodes, measuredAt, onRebalance }: Props) {
           </tr>
         ))}
       </Table>
-      <p className="px-4 py-2 text-[13px] text-muted">
+      <p className="px-4 py-2 text-sm text-muted">
         {t({ en: 'Last measured: ', zh: '上次统计：' })}
         <Time at={measuredAt} />
       </p>

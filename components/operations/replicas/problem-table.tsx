@@ -56,7 +56,7 @@ export function ProblemTable({
       <Table label={label} heads={heads.map(t)}>
         {shown.map(({ id, path, version, replicas, keep }) => (
           <tr key={id}>
-            <Td className="wrap-anywhere w-2/5 font-mono text-[13px]" title={id}>
+            <Td className="wrap-anywhere w-2/5 font-mono text-sm" title={id}>
               {path}
             </Td>
             <Td className="w-44 tabular-nums">{version}</Td>

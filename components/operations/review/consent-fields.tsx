@@ -136,7 +136,7 @@ export function HazardFields({ hazards, ticks, title, ...controls }: HazardProps
                 >
                   {t(isAnswer ? message : { en: 'I accept this risk.', zh: '我接受此风险。' })}
                 </CheckboxField>
-                {isAnswer && remedy ? <p className="ml-5 text-[13px]">→ {t(remedy)}</p> : null}
+                {isAnswer && remedy ? <p className="ml-5 text-sm">→ {t(remedy)}</p> : null}
               </div>
             ) : null}
           </div>

@@ -13,7 +13,7 @@ export function PlanOutline({ stages }: { stages: StageOutline[] }): ReactNode {
   return (
     <ul
       aria-label={t({ en: 'Order', zh: '执行顺序' })}
-      className="flex flex-wrap gap-x-3 p-1 text-[13px] empty:hidden"
+      className="flex flex-wrap gap-x-3 p-1 text-sm empty:hidden"
     >
       {[...groupBy(all, ({ host }) => host ?? '')].map(([host, steps]) => (
         <li key={host} className="has-open:w-full">

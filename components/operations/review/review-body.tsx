@@ -31,7 +31,7 @@ function StatementList({ rows }: { rows: MergedFinding[] }): ReactNode {
       {rows.map((each) => (
         <li key={JSON.stringify(each)}>
           {t(withSentence(each.message, each.why))}
-          {each.seen ? <p className="wrap-anywhere font-mono text-[12px] text-muted">{each.seen}</p> : null}
+          {each.seen ? <p className="wrap-anywhere font-mono text-xs text-muted">{each.seen}</p> : null}
           {each.remedy && !isRoutine(each) ? <p>{t(each.remedy)}</p> : null}
           {each.similar ? (
             <SimilarFindings findings={each.similar}>
@@ -112,7 +112,7 @@ export function ReviewBody(props: Props): ReactNode {
               <ChevronRight aria-hidden className="size-4 text-muted group-open/details:rotate-90" />
               <span className="font-medium">{t({ en: 'Details', zh: '详情' })}</span>{' '}
               {notes.length > 0 ? (
-                <span className="ml-1 text-[13px] text-muted">
+                <span className="ml-1 text-sm text-muted">
                   {t({ en: counted(count, 'note'), zh: `${count} 条提示` })}
                 </span>
               ) : null}

@@ -22,11 +22,11 @@ function Outcome({ node }: { node: NodeOutcome }): ReactNode {
   const { before, after, restarts } = node;
   if (!changes(node))
     return (
-      <span className={cx('text-[12px]', before === 'down' ? 'text-failed' : 'text-muted')}>
+      <span className={cx('text-xs', before === 'down' ? 'text-failed' : 'text-muted')}>
         {t(words[before])}
       </span>
     );
-  const mark = 'flex items-center gap-1 rounded px-1 font-medium text-[12px]';
+  const mark = 'flex items-center gap-1 rounded px-1 font-medium text-xs';
   if (restarts)
     return (
       <span className={`${mark} bg-attention-ground text-attention`}>

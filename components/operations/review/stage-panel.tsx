@@ -21,7 +21,7 @@ export function Checks({ checks }: { checks: Text[] }) {
   const t = useT();
   if (checks.length === 0) return null;
   return (
-    <p className="flex gap-x-3 pb-2 text-[13px] text-muted">
+    <p className="flex gap-x-3 pb-2 text-sm text-muted">
       <ShieldCheck aria-hidden className="mt-0.5 size-4 shrink-0" />
       {t({ en: 'Safety checks: ', zh: '安全检查：' }) + t(checks.reduce(joinTexts))}
     </p>
@@ -46,13 +46,13 @@ export function StagePanel({ title, steps }: { title: Text; steps: PlanDryRun['s
                 <Badge tone={states[step.state].tone}>{t(states[step.state].text)}</Badge>
                 <span>{t(step.title)}</span>
                 {step.host && !t(step.title).includes(step.host) ? (
-                  <span className="font-mono text-[13px] text-muted">{step.host}</span>
+                  <span className="font-mono text-sm text-muted">{step.host}</span>
                 ) : null}
               </summary>
               <div className="mt-2 flex flex-col gap-2 pl-2">
                 {step.commands.length > 0 ? (
                   // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-                  <pre tabIndex={0} className="overflow-x-auto rounded bg-raised p-2 font-mono text-[12px]">
+                  <pre tabIndex={0} className="overflow-x-auto rounded bg-raised p-2 font-mono text-xs">
                     {step.commands.join('\n')}
                   </pre>
                 ) : null}
@@ -80,7 +80,7 @@ function FileView({ file }: { file: FileDiff }) {
   const t = useT();
   return (
     <div className="rounded border border-line">
-      <p className="border-line border-b px-2 py-1 font-mono text-[12px]">
+      <p className="border-line border-b px-2 py-1 font-mono text-xs">
         {file.path} · {t(fileStates[file.state])}
       </p>
       {file.lines.length > 0 ? <DiffView lines={file.lines} label={file.path} /> : null}

@@ -180,7 +180,7 @@ function TakeOverForm({ cluster, hostIds }: Props) {
             {review ? t({ en: 'Take over', zh: '接管' }) : t({ en: 'Sign in and review', zh: '登录并检查' })}
           </Button>
           {forbidden ? (
-            <p id={why} className="text-[13px] text-muted">
+            <p id={why} className="text-sm text-muted">
               {t({
                 en: 'Fix the errors above, then scan again.',
                 zh: '存在上述错误时无法接管，请处理后重新扫描。',

@@ -35,7 +35,7 @@ export function FoundNodes({ nodes }: { nodes: FoundNode[] }) {
         <tr key={`${role} ${alias}`}>
           <Td>{alias}</Td>
           <Td>{t(nodeRoleWords[role])}</Td>
-          <Td className="font-mono text-[13px]">{`${host}:${port}`}</Td>
+          <Td className="font-mono text-sm">{`${host}:${port}`}</Td>
           <Td>
             {running === undefined ? (
               <Badge>{t({ en: 'not scanned', zh: '未扫描' })}</Badge>
@@ -45,7 +45,7 @@ export function FoundNodes({ nodes }: { nodes: FoundNode[] }) {
               </Badge>
             )}
           </Td>
-          <Td className="font-mono text-[13px]">{programs ?? '–'}</Td>
+          <Td className="font-mono text-sm">{programs ?? '–'}</Td>
           <Td>{running ? t(startWords(startedBy)) : '–'}</Td>
         </tr>
       ))}

@@ -14,7 +14,7 @@ const labels = [
 export function FoundPaths({ paths }: Required<Pick<FoundView, 'paths'>>) {
   const t = useT();
   return (
-    <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 border-line border-t px-4 py-3 text-[13px]">
+    <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 border-line border-t px-4 py-3 text-sm">
       {labels.map(([part, label]) => (
         <Fragment key={part}>
           <dt className="text-muted">{t(label)}</dt>

@@ -26,8 +26,8 @@ export function EndHosts({ hosts }: { hosts: EndHost[] }) {
     <Table label={t({ en: 'Current state of each host', zh: '各主机现状' })} heads={heads}>
       {hosts.map(({ host, dir, version, programs, error }) => (
         <tr key={`${host}:${dir}`}>
-          <Td className="font-mono text-[13px]">{several ? `${host}:${dir}` : host}</Td>
-          <Td className="font-mono text-[13px]">{version ?? '—'}</Td>
+          <Td className="font-mono text-sm">{several ? `${host}:${dir}` : host}</Td>
+          <Td className="font-mono text-sm">{version ?? '—'}</Td>
           <Td>
             <Badge tone={checks[programs].tone}>{t(checks[programs].text)}</Badge>
             {error ? <span className="ml-2">{t(error)}</span> : null}

@@ -30,7 +30,7 @@ export function UpgradeHistory({ past }: { past: UpgradeView[] }) {
       <Table label={t({ en: 'Earlier upgrades', zh: '历史升级' })} heads={heads}>
         {shown.map((each) => (
           <tr key={each.id}>
-            <Td className="whitespace-nowrap font-mono text-[13px]">
+            <Td className="whitespace-nowrap font-mono text-sm">
               {each.from} → {each.to}
             </Td>
             <Td>{t(methodNames[each.method])}</Td>

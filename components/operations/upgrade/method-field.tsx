@@ -69,7 +69,7 @@ function Method({ id, value, advice, onChange }: Props & { id: UpgradeMethod }):
             {isRuledOut ? <Badge>{t({ en: 'not possible', zh: '不可用' })}</Badge> : null}
           </span>
         </span>
-        <span id={`about-${id}`} className="flex flex-col gap-1 text-[13px] text-muted">
+        <span id={`about-${id}`} className="flex flex-col gap-1 text-sm text-muted">
           {isRuledOut ? null : <span>{t(about[id])}</span>}
           {note ? <span>{t({ en: `${note.en}.`, zh: `${note.zh}。` })}</span> : null}
         </span>
@@ -95,7 +95,7 @@ export function MethodField(props: Props): ReactNode {
       {cards(advice.method, advice.method === 'own' ? 'rolling' : 'own')}
       {containerized ? null : (
         <details open={value.startsWith('script')}>
-          <summary className="w-fit text-[13px] text-muted">
+          <summary className="w-fit text-sm text-muted">
             {t({ en: 'Use DolphinDB’s upgrade.sh', zh: '使用官方 upgrade.sh 脚本' })}
           </summary>
           {cards('script-offline', 'script-online')}

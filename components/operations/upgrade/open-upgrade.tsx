@@ -48,7 +48,7 @@ export function OpenUpgrade({ clusterId, runId, upgrade, mayOperate, mayAdminist
         className="flex flex-col gap-2 rounded border border-line bg-panel px-4 py-2.5"
       >
         <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
-          <p className="min-w-0 flex-1 basis-[30rem] text-[13px]">
+          <p className="min-w-0 flex-1 basis-[30rem] text-sm">
             {upgrade.state === 'verify-needed' ? (
               <Badge tone={words.tone} className="mr-2 align-bottom">
                 {t(words.text)}

@@ -15,7 +15,7 @@ export function StartDetails({ upgrade }: { upgrade: UpgradeView }) {
   const at = when.time(upgrade.createdAt);
   const way = t(methodNames[upgrade.method]);
   return (
-    <details className="text-[13px]">
+    <details className="text-sm">
       <summary className="w-fit text-muted">
         {t({ en: 'How this upgrade started', zh: '升级开始时的信息' })}
       </summary>

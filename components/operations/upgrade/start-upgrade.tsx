@@ -53,7 +53,7 @@ function CheckRow({ checked, onChange }: { checked: UpgradeMethod | false; onCha
         {checked ? t({ en: 'Check again', zh: '重新检查' }) : t({ en: 'Check', zh: '检查' })}
       </Button>
       {checked ? null : (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: 'Nothing changes until you have seen the result and confirmed.',
             zh: '查看检查结果并确认之前，不会做任何改动。',

@@ -32,7 +32,7 @@ function Details({ entry }: { entry: ShownEntry }): ReactNode {
   ];
   return (
     <>
-      <dl className="grid gap-x-4 gap-y-0.5 text-[13px] md:grid-cols-[max-content_1fr]">
+      <dl className="grid gap-x-4 gap-y-0.5 text-sm md:grid-cols-[max-content_1fr]">
         {facts.map(([name, value]) => (
           <div key={`${name} ${value}`} className="contents">
             <dt className="text-muted">{name}</dt>

@@ -90,7 +90,7 @@ export function ClusterRoleList({ user, clusters }: Pick<FormProps, 'user' | 'cl
   });
   if (lines.length === 0 && hasRole(user.role, 'viewer')) return null;
   return (
-    <p className="text-[13px] text-muted">
+    <p className="text-sm text-muted">
       {lines.join(' · ') || t({ en: 'No access to any cluster', zh: '无权访问任何集群' })}
     </p>
   );

@@ -23,13 +23,13 @@ export function DownloadPanel({ value, mayEdit }: Props): ReactNode {
       facts={[
         [
           baseLabel,
-          <code key="base" className="text-[13px]">
+          <code key="base" className="text-sm">
             {value.downloadBase}
           </code>,
         ],
         [
           imagesLabel,
-          <code key="images" className="text-[13px]">
+          <code key="images" className="text-sm">
             {value.imageRepository}
           </code>,
         ],

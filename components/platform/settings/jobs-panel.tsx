@@ -41,9 +41,9 @@ function LastError({ job: { lastError, failures } }: { job: JobState }): ReactNo
       <Time at={lastError.at.getTime()} />
       {failures > 1 ? t({ en: `, ${failures} times in a row`, zh: `，已连续 ${failures} 次` }) : null}
       <p className="break-words">{t(lastError.text)}</p>
-      {lastError.seen ? <p className="break-all font-mono text-[12px]">{lastError.seen}</p> : null}
-      {isCurrent && lastError.remedy ? <p className="text-[13px]">→ {t(lastError.remedy)}</p> : null}
-      <p className="font-mono text-[12px] text-muted">
+      {lastError.seen ? <p className="break-all font-mono text-xs">{lastError.seen}</p> : null}
+      {isCurrent && lastError.remedy ? <p className="text-sm">→ {t(lastError.remedy)}</p> : null}
+      <p className="font-mono text-xs text-muted">
         <CodeLink code={lastError.code} />
       </p>
     </div>
@@ -65,7 +65,7 @@ function JobTable({ label, jobs, size }: { label: string; jobs: JobState[]; size
             details={
               <>
                 <LastError job={job} />
-                <p className="font-mono text-[12px] text-muted">{job.name}</p>
+                <p className="font-mono text-xs text-muted">{job.name}</p>
               </>
             }
           >

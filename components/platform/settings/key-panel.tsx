@@ -96,7 +96,7 @@ export function KeyPanel(props: Props): ReactNode {
               })}
             </p>
             {holders.map((file) => (
-              <p key={file} className="break-all font-mono text-[13px]">
+              <p key={file} className="break-all font-mono text-sm">
                 {file}
               </p>
             ))}

@@ -41,7 +41,7 @@ export function MetricsPanel({ enabled }: { enabled: boolean }) {
                 zh: '请立即复制新令牌，它只显示这一次：',
               })}
             </p>
-            <p className="flex items-center gap-1 font-mono text-[13px]">
+            <p className="flex items-center gap-1 font-mono text-sm">
               <span data-testid="metrics-token">{token}</span>
               <CopyButton text={token} />
             </p>

@@ -32,12 +32,12 @@ export function SyslogState({ view }: { view: ForwardingView }) {
     <Notice kind={kind} title={t(states[kind])}>
       <p>
         {t({ en: 'Syslog server: ', zh: 'Syslog 服务器：' })}
-        <code className="wrap-anywhere text-[13px]">
+        <code className="wrap-anywhere text-sm">
           {view.host}:{view.port}
         </code>
         {t(view.tls ? { en: ', with TLS', zh: '，使用 TLS' } : { en: ', without TLS', zh: '，未使用 TLS' })}
       </p>
-      {kind === 'error' ? <p className="break-all font-mono text-[13px]">{lastError}</p> : null}
+      {kind === 'error' ? <p className="break-all font-mono text-sm">{lastError}</p> : null}
       {advice ? <p>{t(advice)}</p> : null}
       <p>{t({ en: `Entries waiting: ${backlog}`, zh: `待发送记录：${backlog} 条` })}</p>
       {oldestAt ? (

@@ -31,7 +31,7 @@ export function Estimate({ databases, destination, neededBytes, freeBytes }: Bac
             const final = formatDuration(finalLockMs);
             return (
               <tr key={path}>
-                <Td className="font-mono text-[13px]">{path}</Td>
+                <Td className="font-mono text-sm">{path}</Td>
                 <Td>{tables}</Td>
                 <Td>{partitions.toLocaleString('en')}</Td>
                 <Td>{formatBytes(bytes)}</Td>

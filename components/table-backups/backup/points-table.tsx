@@ -63,7 +63,7 @@ function Damage({ databases, seen }: NonNullable<PointRow['damage']>): ReactNode
         {t({ en: 'Damaged: ', zh: '已损坏：' })}
         {databases?.join(', ') || t(whole)}
       </p>
-      <p className="whitespace-pre-wrap break-all font-mono text-[13px] text-muted">{seen}</p>
+      <p className="whitespace-pre-wrap break-all font-mono text-sm text-muted">{seen}</p>
     </div>
   );
 }
@@ -76,7 +76,7 @@ function Details({ point }: { point: PointRow }): ReactNode {
   return (
     <>
       {damage ? <Damage {...damage} /> : null}
-      <ul className="text-[13px] text-muted">
+      <ul className="text-sm text-muted">
         {tables.map(({ name, partitions, rows }) => (
           <li key={name}>
             <span className="font-mono text-ink">{name}</span>{' '}

@@ -152,7 +152,7 @@ export default function PolicyDialog({ clusterId, row, name = '', choices, onClo
             onChange={(cron) => set({ cron })}
           />
           <ZoneField value={policy.timeZone} onChange={(timeZone) => set({ timeZone })} />
-          <p className="col-span-3 -mt-2 text-[13px] text-muted">
+          <p className="col-span-3 -mt-2 text-sm text-muted">
             {t({
               en: 'A backup briefly blocks writes, so clients must retry failed writes. Choose a time outside trading hours and data imports.',
               zh: '备份会短暂阻塞写入，写入程序需能重试。请避开交易和数据导入时段。',

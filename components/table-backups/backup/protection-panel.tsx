@@ -78,7 +78,7 @@ function Row({ row }: { row: DatabaseRow }): ReactNode {
   return (
     <OpeningRow
       columns={heads.length}
-      title={<span className="font-mono text-[13px]">{row.path}</span>}
+      title={<span className="font-mono text-sm">{row.path}</span>}
       details={details}
     >
       <Td>
@@ -119,7 +119,7 @@ export function ProtectionPanel({
     },
   );
   const stale = !current && checkedAt && (
-    <span className="text-[13px] text-muted">
+    <span className="text-sm text-muted">
       {t({
         en: 'List last read: ',
         zh: '数据库列表上次读取时间：',

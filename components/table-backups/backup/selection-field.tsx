@@ -44,10 +44,10 @@ export function SelectionField({ databases, value, onChange }: Props) {
             checked={Boolean(chosen)}
             onChange={(on) => set(on ? { database } : undefined)}
           >
-            <span className="font-mono text-[13px]">{database}</span>
+            <span className="font-mono text-sm">{database}</span>
           </CheckboxField>
           {chosen ? (
-            <span className="text-[13px] text-muted">
+            <span className="text-sm text-muted">
               {chosen.tables
                 ? t({ en: 'Only the ticked tables', zh: '仅勾选的表' })
                 : t({ en: 'All tables, including new ones', zh: '全部表（含以后新建的）' })}
@@ -63,7 +63,7 @@ export function SelectionField({ databases, value, onChange }: Props) {
                 checked={ticked.includes(table)}
                 onChange={(on) => tick(table, on)}
               >
-                <span className="font-mono text-[13px]">{table}</span>
+                <span className="font-mono text-sm">{table}</span>
               </CheckboxField>
             ))}
           </div>

@@ -26,7 +26,7 @@ const states: Record<ComparedItem['state'], Text & { tone: Tone }> = {
 
 function Side({ rows, only = [] }: { rows: number | undefined; only: string[] | undefined }) {
   const t = useT();
-  const lines = <div className="whitespace-pre-line font-mono text-[13px]">{only.join('\n')}</div>;
+  const lines = <div className="whitespace-pre-line font-mono text-sm">{only.join('\n')}</div>;
   return (
     <Td>
       {rows === undefined ? null : t({ en: counted(rows, 'row'), zh: `${rows} 行` })}
@@ -58,7 +58,7 @@ export function ComparedItems({ items, isFresh }: { items: ComparedItem[]; isFre
         {list.shown.map(({ kind, name, state, ...item }) => (
           <tr key={`${kind} ${name}`}>
             <Td>{t(kinds[kind])}</Td>
-            <Td className="font-mono text-[13px]">{name}</Td>
+            <Td className="font-mono text-sm">{name}</Td>
             <Side rows={item.sourceRows} only={item.onlySource} />
             <Side rows={item.targetRows} only={item.onlyTarget} />
             <Td>

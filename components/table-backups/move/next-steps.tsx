@@ -34,10 +34,10 @@ export async function RecreatePanel({ progress: { comparison, target } }: { prog
                   ) : null}
                   {names && names.length > NAMED ? (
                     <Fold title={t({ en: `${names.length} items`, zh: `${names.length} 项` })}>
-                      <span className="font-mono text-[13px]">{names.join(', ')}</span>
+                      <span className="font-mono text-sm">{names.join(', ')}</span>
                     </Fold>
                   ) : (
-                    <span className="font-mono text-[13px]">{names?.join(', ')}</span>
+                    <span className="font-mono text-sm">{names?.join(', ')}</span>
                   )}
                 </Td>
               </tr>
@@ -82,7 +82,7 @@ export async function ClientSteps({ progress: { target } }: { progress: MoveProg
           </li>
           <li>
             {t({ en: 'Point your clients at these nodes: ', zh: '将客户端改为连接以下节点：' })}
-            <span className="font-mono text-[13px]">{target.sites.join(', ')}</span>
+            <span className="font-mono text-sm">{target.sites.join(', ')}</span>
           </li>
           <li>
             {t({

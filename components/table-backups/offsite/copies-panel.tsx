@@ -111,9 +111,7 @@ export function CopiesPanel({ clusterId, view, targets, mayOperate, children }: 
               key={row.id}
               columns={heads.length}
               before={<Td>{when.time(new Date(row.takenAt))}</Td>}
-              title={
-                <span className="font-mono text-[13px]">{row.databases.join(', ') || row.policyName}</span>
-              }
+              title={<span className="font-mono text-sm">{row.databases.join(', ') || row.policyName}</span>}
               details={
                 <>
                   <CopyDetails copy={row} />

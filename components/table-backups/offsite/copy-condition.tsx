@@ -41,9 +41,7 @@ export function CopyCondition({ copy }: { copy: CopyRow }): ReactNode {
     <>
       <Badge tone={tone}>{t(word)}</Badge>{' '}
       {until ? (
-        <span className="text-[13px] text-muted">
-          {t({ en: `Expires ${until}`, zh: `有效期至 ${until}` })}
-        </span>
+        <span className="text-sm text-muted">{t({ en: `Expires ${until}`, zh: `有效期至 ${until}` })}</span>
       ) : null}
       <PinBadge reason={copy.pinReason} />
     </>
@@ -59,7 +57,7 @@ export function CopyDetails({ copy }: { copy: CopyRow }): ReactNode {
       {damage ? (
         <div>
           <p className="font-medium text-failed">{t(affected(damage))}</p>
-          <p className="whitespace-pre-line break-all font-mono text-[13px] text-muted">{damage.seen}</p>
+          <p className="whitespace-pre-line break-all font-mono text-sm text-muted">{damage.seen}</p>
         </div>
       ) : null}
       <DetailList

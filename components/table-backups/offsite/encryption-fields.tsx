@@ -62,7 +62,7 @@ export function EncryptionFields({ value, hasSavedKey, onChange }: Props) {
             })}
           </p>
           <p className="flex items-center gap-1">
-            <code className="break-all font-mono text-[13px]">{value.key}</code>
+            <code className="break-all font-mono text-sm">{value.key}</code>
             <CopyButton text={value.key} />
           </p>
           <CheckboxField

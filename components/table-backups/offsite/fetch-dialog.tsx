@@ -80,7 +80,7 @@ export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested 
                   checked={databases.includes(path)}
                   onChange={() => setDatabases(toggled(databases, path))}
                 >
-                  <span className="break-all font-mono text-[13px]">{path}</span>
+                  <span className="break-all font-mono text-sm">{path}</span>
                 </CheckboxField>
               ))}
             </fieldset>

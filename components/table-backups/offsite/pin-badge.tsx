@@ -13,9 +13,7 @@ export function PinBadge({ reason }: { reason: Text | undefined }): ReactNode {
     <>
       {' '}
       <Badge tone="plain">{t({ en: 'pinned', zh: '已锁定' })}</Badge>
-      <span className="wrap-anywhere block max-w-xs whitespace-normal text-[13px] text-muted">
-        {t(reason)}
-      </span>
+      <span className="wrap-anywhere block max-w-xs whitespace-normal text-sm text-muted">{t(reason)}</span>
     </>
   );
 }

@@ -68,7 +68,7 @@ export function PolicyStates({
                   </Link>
                 ) : null}
                 {error ? (
-                  <p className="line-clamp-2 text-[13px]" title={t(error)}>
+                  <p className="line-clamp-2 text-sm" title={t(error)}>
                     {t(error)}
                   </p>
                 ) : null}

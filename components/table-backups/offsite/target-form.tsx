@@ -174,7 +174,7 @@ function TestResult({ notes, hasFailed }: { notes: Text[] | undefined; hasFailed
         </Notice>
       ) : null}
       {hasFailed ? (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: 'Deck cannot copy to this target until the test passes. Keys that may only read are enough to scan and fetch.',
             zh: '测试通过之前，Deck 无法向该目标复制。若只需扫描和取回，只读密钥即可。',

@@ -85,7 +85,7 @@ export function TargetsPanel({ rows, ...choices }: Props) {
                 columns={heads.length}
                 title={
                   <>
-                    {row.name} <span className="font-mono text-[13px] text-muted">{row.address}</span>
+                    {row.name} <span className="font-mono text-sm text-muted">{row.address}</span>
                   </>
                 }
                 details={
@@ -171,8 +171,8 @@ function ScanNotice({ name, found, unreadable }: ScanResult & { name: string }) 
       {found > 0 || unreadable.length === 0 ? <p>{t(next)}</p> : null}
       {unreadable.map(({ path, message, seen }) => (
         <p key={path} className="break-all">
-          <span className="font-mono text-[13px]">{path}</span> {t(message)}{' '}
-          <span className="font-mono text-[13px] text-muted">{seen}</span>
+          <span className="font-mono text-sm">{path}</span> {t(message)}{' '}
+          <span className="font-mono text-sm text-muted">{seen}</span>
         </p>
       ))}
     </Notice>

@@ -58,7 +58,7 @@ function Attempt({ result, t }: { result: DrillResult; t: Translate }) {
         >
           {tables.map(({ name, partitions, rows, bytes }) => (
             <tr key={name}>
-              <Td className="break-all font-mono text-[13px]">{name}</Td>
+              <Td className="break-all font-mono text-sm">{name}</Td>
               <Td>{grouped(partitions)}</Td>
               <Td>{grouped(rows)}</Td>
               <Td>{formatBytes(bytes)}</Td>
@@ -75,7 +75,7 @@ export function DrillReport({ drill, t }: { drill: Drill; t: Translate }) {
   const { id, status, databases, startedAt, durationMs, report } = drill;
   const { point, results } = report;
   const untested = databases.filter((path) => !results.some(({ database }) => database === path));
-  const code = (text: string) => <span className="break-all font-mono text-[13px]">{text}</span>;
+  const code = (text: string) => <span className="break-all font-mono text-sm">{text}</span>;
   const facts: [Text, ReactNode][] = [
     [{ en: 'Result', zh: '结果' }, <DrillStatus key="status" status={status} t={t} />],
     [{ en: 'Duration', zh: '耗时' }, took(durationMs)],

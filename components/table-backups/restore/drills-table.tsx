@@ -30,7 +30,7 @@ export function DrillsTable({ base, drills, t }: { base: string; drills: Drill[]
           </Td>
           <Td className="break-all xl:w-full xl:min-w-32 xl:max-w-0 xl:truncate" title={databases.join('\n')}>
             {databases.length === 1 ? (
-              <span className="font-mono text-[13px]">{databases[0]}</span>
+              <span className="font-mono text-sm">{databases[0]}</span>
             ) : (
               t({ en: `${databases.length} databases`, zh: `${databases.length} 个数据库` })
             )}

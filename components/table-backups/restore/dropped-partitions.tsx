@@ -32,7 +32,7 @@ export function DroppedPartitions({ clusterId, dropped, mayOperate }: Props): Re
           return (
             <li key={`${pointId} ${table} ${range}`} className="flex flex-wrap items-center gap-2">
               <span className="wrap-anywhere">
-                <span className="font-mono text-[13px]">
+                <span className="font-mono text-sm">
                   {database}/{table}
                 </span>
                 {t({

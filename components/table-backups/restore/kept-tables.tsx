@@ -49,7 +49,7 @@ export function KeptTables({ clusterId, mayOperate }: { clusterId: string; mayOp
         >
           {list.shown.map((table) => (
             <tr key={`${table.database}/${table.name}`}>
-              <Td className="min-w-44 break-all font-mono text-[13px]">
+              <Td className="min-w-44 break-all font-mono text-sm">
                 <Link className="text-accent underline" href={tablePath(clusterId, table)}>
                   {table.database}/{table.name}
                 </Link>

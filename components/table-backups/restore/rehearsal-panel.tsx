@@ -42,9 +42,7 @@ function rowsOf(results: CheckResult[]): CheckResult[] {
 }
 
 function Seen({ seen }: { seen: string | undefined }) {
-  return seen ? (
-    <p className="whitespace-pre-wrap break-all font-mono text-[13px] text-muted">{seen}</p>
-  ) : null;
+  return seen ? <p className="whitespace-pre-wrap break-all font-mono text-sm text-muted">{seen}</p> : null;
 }
 
 function verdictOf(result: Rehearsal['result']): Text {

@@ -19,7 +19,7 @@ function Effect({ line: { replaces, addsPartitions, liveRows, keptAs } }: { line
     <>
       <Badge tone="attention">{t(text)}</Badge>
       {keptAs ? (
-        <span className="block text-[13px] text-muted">
+        <span className="block text-sm text-muted">
           {t({ en: 'kept as ', zh: '保留为 ' })}
           <span className="break-all font-mono">{keptAs}</span>
         </span>
@@ -47,7 +47,7 @@ export function RestorePreview({ lines, nodeAlias, directory }: Preview) {
         >
           {lines.map((line) => (
             <tr key={line.target}>
-              <Td className="break-all font-mono text-[13px]">{line.target}</Td>
+              <Td className="break-all font-mono text-sm">{line.target}</Td>
               <Td>{grouped(line.partitions)}</Td>
               <Td>{grouped(line.rows)}</Td>
               <Td className="whitespace-nowrap">{formatBytes(line.bytes)}</Td>
@@ -58,7 +58,7 @@ export function RestorePreview({ lines, nodeAlias, directory }: Preview) {
           ))}
         </Table>
       </div>
-      <p className="text-[13px] text-muted">
+      <p className="text-sm text-muted">
         {t({
           en: `Deck temporarily copies the backup files to ${directory}, and node ${nodeAlias} restores the tables from that copy. Other tables are not changed.`,
           zh: `节点 ${nodeAlias} 将使用临时复制到 ${directory} 的备份文件恢复这些表，其他表不受影响。`,

@@ -157,7 +157,7 @@ export function AddRight({ clusterId, name, offered, change, changed }: AddRight
         {button('deny', { en: 'Deny', zh: '禁止' })}
         {isUnlisted ? button('revoke', { en: 'Revoke', zh: '撤销' }) : null}
       </div>
-      <p className="text-[13px] text-muted">
+      <p className="text-sm text-muted">
         {isUnlisted
           ? t({
               en: 'DolphinDB may not list this permission, so you can also revoke it here.',

@@ -28,7 +28,7 @@ export const ownLimits = (account: ClusterAccount): LimitName[] =>
 export function LimitsSummary({ account }: { account: ClusterAccount }) {
   const t = useT();
   return ownLimits(account).map((name) => (
-    <div key={name} className="text-[13px] text-muted">
+    <div key={name} className="text-sm text-muted">
       {t(LIMITS[name].label)}
       {t({ en: ': ', zh: '：' })}
       {ownLimit(account, name)}

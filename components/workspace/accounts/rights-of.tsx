@@ -25,7 +25,7 @@ export function Verdict({ allowed }: { allowed: boolean }) {
 function RightLine({ allowed, right, object }: { allowed: boolean; right: string; object: string }) {
   return (
     <span className="wrap-anywhere">
-      <Verdict allowed={allowed} /> <span className="font-mono text-[12px]">{grantedAs(right, object)}</span>
+      <Verdict allowed={allowed} /> <span className="font-mono text-xs">{grantedAs(right, object)}</span>
     </span>
   );
 }
@@ -87,7 +87,7 @@ export function ChangeRights({ rights, schemas, ...props }: Props) {
                 <span>
                   <RightLine {...line} />
                   {schema ? (
-                    <span className="text-[13px] text-muted">
+                    <span className="text-sm text-muted">
                       {t({
                         en: ` (schema ${schema.catalog}.${schema.schema})`,
                         zh: `（schema ${schema.catalog}.${schema.schema}）`,

@@ -130,7 +130,7 @@ export function DataTab({ clusterId, userRole, nodes, without: first = '' }: Pro
           title={t({ en: 'Databases without tables', zh: '没有表的数据库' })}
           hint={String(data.empty.length)}
         >
-          <p className="wrap-anywhere text-[13px]">{data.empty.join(', ')}</p>
+          <p className="wrap-anywhere text-sm">{data.empty.join(', ')}</p>
         </Fold>
       ) : null}
     </div>

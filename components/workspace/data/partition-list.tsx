@@ -86,7 +86,7 @@ export function PartitionList({ clusterId, table }: { clusterId: string; table: 
           <Table label={t({ en: 'Partitions', zh: '分区' })} heads={heads.map(t)}>
             {shown.map(({ name, state, replicas }) => (
               <tr key={name}>
-                <Td className="font-mono text-[13px]">{name}</Td>
+                <Td className="font-mono text-sm">{name}</Td>
                 <Td>
                   <Badge tone={states[state]?.tone ?? 'plain'}>
                     {states[state] ? t(states[state].text) : state}

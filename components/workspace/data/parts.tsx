@@ -49,7 +49,7 @@ export function Pager(props: Paging) {
   const from = total === 0 ? 0 : offset + 1;
   if (total <= size && offset === 0) return null;
   return (
-    <p className="flex items-center gap-3 px-4 py-2 text-[13px] text-muted">
+    <p className="flex items-center gap-3 px-4 py-2 text-sm text-muted">
       {t({ en: `${from}–${to} of ${total}`, zh: `第 ${from}–${to} 项，共 ${total} 项` })}
       <PageButtons {...props} />
     </p>

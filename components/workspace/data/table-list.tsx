@@ -91,7 +91,7 @@ export function TableList({ clusterId, tables }: { clusterId: string; tables: Ta
                     {table.name}
                   </Link>{' '}
                   <span className="text-muted">{table.database}</span>
-                  {known?.problem ? <p className="text-[13px] text-failed">{t(known.problem)}</p> : null}
+                  {known?.problem ? <p className="text-sm text-failed">{t(known.problem)}</p> : null}
                 </Td>
                 <Figure shown={count(known?.rows)} meanwhile={meanwhile} />
                 <Figure shown={bytes(table.bytes)} />

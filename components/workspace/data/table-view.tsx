@@ -45,7 +45,7 @@ function Facts({ schema, rows, nodes }: TableDetail) {
         .filter(({ value }) => value !== '')
         .map(({ name, value }) => (
           <div key={name.en}>
-            <dt className="text-[13px] text-muted">{t(name)}</dt>
+            <dt className="text-sm text-muted">{t(name)}</dt>
             <dd className="wrap-anywhere">{value}</dd>
           </div>
         ))}
@@ -73,8 +73,8 @@ function Columns({ schema }: Pick<TableDetail, 'schema'>) {
         <Table label={t({ en: 'Columns', zh: '列' })} heads={heads.map(t)}>
           {schema.columns.map(({ name, type, comment }) => (
             <tr key={name}>
-              <Td className="font-mono text-[13px]">{name}</Td>
-              <Td className="font-mono text-[13px]">{type}</Td>
+              <Td className="font-mono text-sm">{name}</Td>
+              <Td className="font-mono text-sm">{type}</Td>
               <Td>{comment}</Td>
             </tr>
           ))}
@@ -115,7 +115,7 @@ function Nodes({ clusterId, nodes }: Pick<TableDetail, 'nodes'> & { clusterId: s
             {nodes.map((node) => (
               <tr key={node.node}>
                 <Td>{node.node}</Td>
-                <Td className="font-mono text-[13px]">
+                <Td className="font-mono text-sm">
                   {live?.find(({ alias }) => alias === node.node)?.host ?? '–'}
                 </Td>
                 <Figure shown={count(node.partitions)} />
@@ -139,7 +139,7 @@ export function TableView(props: { clusterId: string; table: TableRef; mayRead: 
   return (
     <div className="flex flex-col gap-3">
       <header>
-        <Link className="text-[13px] text-accent underline" href={`/clusters/${clusterId}/data`}>
+        <Link className="text-sm text-accent underline" href={`/clusters/${clusterId}/data`}>
           {t({ en: 'All tables', zh: '全部数据表' })}
         </Link>
         <h2 className="wrap-anywhere font-semibold text-base">
@@ -147,7 +147,7 @@ export function TableView(props: { clusterId: string; table: TableRef; mayRead: 
         </h2>
         {mayRead ? (
           <Link
-            className="text-[13px] text-accent underline"
+            className="text-sm text-accent underline"
             href={`/clusters/${clusterId}/query?${tableQuery(table)}`}
           >
             {t({ en: 'Query this table', zh: '查询该表' })}

@@ -65,5 +65,5 @@ export function FoldedTable<R>({
 
 /** A whole query or message. */
 export function FullText({ text }: { text: string }): ReactNode {
-  return <pre className="wrap-anywhere whitespace-pre-wrap font-mono text-[12px]">{text}</pre>;
+  return <pre className="wrap-anywhere whitespace-pre-wrap font-mono text-xs">{text}</pre>;
 }

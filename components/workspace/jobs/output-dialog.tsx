@@ -39,7 +39,7 @@ export function OutputDialog({ clusterId, job: { node, id }, onClose }: Props): 
     <Dialog open wide onClose={onClose} title={t({ en: `Last output of ${id}`, zh: `${id} 最近一次的输出` })}>
       {data ? <p className="wrap-anywhere">{t(about(data, node))}</p> : <Pending error={error} />}
       {data?.run?.output ? (
-        <pre className="wrap-anywhere mt-2 whitespace-pre-wrap rounded bg-raised p-2 font-mono text-[12px]">
+        <pre className="wrap-anywhere mt-2 whitespace-pre-wrap rounded bg-raised p-2 font-mono text-xs">
           {data.run.output}
         </pre>
       ) : null}

@@ -42,7 +42,7 @@ export function StopDialog({ clusterId, ending, onEnded, onClose }: Props) {
     >
       <div className="flex flex-col gap-3">
         <p>{t({ en: `${user} on ${node}`, zh: `${node} 上的 ${user}` })}</p>
-        <pre className="max-h-48 overflow-auto whitespace-pre-wrap rounded bg-raised p-2 font-mono text-[12px]">
+        <pre className="max-h-48 overflow-auto whitespace-pre-wrap rounded bg-raised p-2 font-mono text-xs">
           {about}
         </pre>
         <p>{t(means)}</p>

@@ -41,7 +41,7 @@ function User({ user, by }: { user: string; by?: string | undefined }) {
   return (
     <>
       {by}{' '}
-      <span className="text-[12px] text-muted">
+      <span className="text-xs text-muted">
         {t({ en: `as ${user}, through Deck`, zh: `经 Deck，账户 ${user}` })}
       </span>
     </>
@@ -89,12 +89,12 @@ export function RunningTable(props: {
                 </Td>
               </>
             }
-            title={<span className="font-mono text-[12px]">{row.text}</span>}
+            title={<span className="font-mono text-xs">{row.text}</span>}
             details={
               <>
                 <FullText text={row.text} />
                 {row.from ? (
-                  <p className="text-[13px] text-muted">
+                  <p className="text-sm text-muted">
                     {t({ en: `From ${row.from}`, zh: `来源：${row.from}` })}
                   </p>
                 ) : null}

@@ -27,7 +27,7 @@ export function DatabaseTree(props: {
   const muted = 'text-muted';
   return (
     <Panel title={t({ en: 'Databases', zh: '数据库' })} className="self-start">
-      <ul className="max-h-[28rem] overflow-y-auto p-3 text-[13px]">
+      <ul className="max-h-[28rem] overflow-y-auto p-3 text-sm">
         {tree.data?.length === 0 ? <li className={muted}>{t({ en: 'None yet', zh: '暂无' })}</li> : null}
         {tree.isError ? (
           <li className={muted}>{t({ en: 'Not available at the moment.', zh: '暂时无法获取。' })}</li>

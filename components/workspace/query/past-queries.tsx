@@ -14,7 +14,7 @@ export function PastQueries({ clusterId, onPick }: { clusterId: string; onPick: 
   const { data = [] } = useRequest('listPastQueries', { clusterId });
   return (
     <Panel title={t({ en: 'My history', zh: '我的历史' })}>
-      <ul className="max-h-80 divide-y divide-line overflow-y-auto text-[13px]">
+      <ul className="max-h-80 divide-y divide-line overflow-y-auto text-sm">
         {data.length === 0 ? (
           <li className="p-3 text-muted">
             {t({
@@ -30,7 +30,7 @@ export function PastQueries({ clusterId, onPick }: { clusterId: string; onPick: 
               className="w-full px-3 py-1.5 text-left hover:bg-raised"
               onClick={() => onPick(past)}
             >
-              <span className="line-clamp-2 font-mono text-[12px] wrap-anywhere">{past.script}</span>
+              <span className="line-clamp-2 font-mono text-xs wrap-anywhere">{past.script}</span>
               <span className="text-muted">
                 {past.node} · {when.moment(Date.parse(past.at), Date.now())}
               </span>{' '}

@@ -155,7 +155,7 @@ function Choices({
   const numbers = points.table.columns.filter(({ type }) => isNumeric(type)).map(({ name }) => name);
   const change = (part: ChartOptions) => onChange({ ...settings, ...part });
   return (
-    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 text-[13px]">
+    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 text-sm">
       <Choice
         label={t({ en: 'Type', zh: '类型' })}
         value={chart.kind}
@@ -229,7 +229,7 @@ export default function ResultChart({ clusterId, shellId, ranAt, settings, onCha
         }
       />
       {points.step > 1 ? (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: `The result is large, so the chart shows one row in every ${points.step}.`,
             zh: `结果较长，图表每 ${points.step} 行取一行。`,
@@ -237,7 +237,7 @@ export default function ResultChart({ clusterId, shellId, ranAt, settings, onCha
         </p>
       ) : null}
       {chart.omitted > 0 ? (
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: `Series not shown: ${chart.omitted}.`,
             zh: `另有 ${chart.omitted} 个序列未显示。`,

@@ -63,7 +63,7 @@ export function ResultTable({ table }: { table: DdbTable }) {
               const title = shown === exact ? undefined : exact;
               return (
                 // biome-ignore lint/suspicious/noArrayIndexKey: as above
-                <Td key={j} title={title} className={`whitespace-pre font-mono text-[12px] ${aside[j]}`}>
+                <Td key={j} title={title} className={`whitespace-pre font-mono text-xs ${aside[j]}`}>
                   {shown}
                 </Td>
               );

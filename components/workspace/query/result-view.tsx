@@ -48,7 +48,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
   const table = asTable(value);
   if (!table)
     return (
-      <p className="text-[13px] text-muted">
+      <p className="text-sm text-muted">
         {t({ en: 'The script returned no result.', zh: '执行完成，无返回结果。' })}
       </p>
     );
@@ -91,7 +91,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
         <ResultTable table={table} />
       </div>
       <ErrorNotice error={error} />
-      <p className="flex items-center gap-3 text-[13px] text-muted">
+      <p className="flex items-center gap-3 text-sm text-muted">
         {t({
           en: `Rows ${from}–${to} of ${table.total}`,
           zh: `第 ${from}–${to} 行，共 ${table.total} 行`,
@@ -130,7 +130,7 @@ export function ResultView(props: Props) {
       {ran.error?.code === 'DDB-CANCELLED' ? <p>{t(ran.error.text)}</p> : null}
       {ran.error && ran.error.code !== 'DDB-CANCELLED' ? <ErrorNotice error={ran.error} /> : null}
       {ran.prints.length > 0 ? (
-        <pre className="max-h-60 overflow-auto rounded bg-raised p-2 font-mono text-[12px]">
+        <pre className="max-h-60 overflow-auto rounded bg-raised p-2 font-mono text-xs">
           {ran.prints.join('\n')}
         </pre>
       ) : null}

@@ -22,7 +22,7 @@ export function Variables({ clusterId, shellId }: { clusterId: string; shellId: 
       <summary>{t({ en: `Variables (${data.length})`, zh: `变量（${data.length}）` })}</summary>
       <Table label={t({ en: 'Variables', zh: '变量' })} heads={heads.map(t)}>
         {data.map(({ name, form, type, rows, memory }) => (
-          <tr key={name} className="font-mono text-[13px]">
+          <tr key={name} className="font-mono text-sm">
             <Td>{name}</Td>
             <Td>{form}</Td>
             <Td>{type}</Td>

@@ -70,10 +70,10 @@ export function Answer({ reading, by, cancel, retry }: Props): ReactNode {
       <div className="wrap-anywhere min-w-0 flex-1">
         <div aria-live="polite">
           {main ? <p className="font-semibold text-base">{t(main)}</p> : null}
-          <p className="text-[13px] text-muted">{facts.map(t).join(' ')}</p>
+          <p className="text-sm text-muted">{facts.map(t).join(' ')}</p>
         </div>
         {progress ? (
-          <div className="flex h-5 items-center gap-3 whitespace-nowrap text-[13px] text-muted tabular-nums">
+          <div className="flex h-5 items-center gap-3 whitespace-nowrap text-sm text-muted tabular-nums">
             <Progress
               value={progress.readBytes}
               max={progress.totalBytes}

@@ -16,7 +16,7 @@ interface Props<Value> {
 export function Choice<Value>({ label, options, value, onChange }: Props<Value>): ReactNode {
   const t = useT();
   return (
-    <fieldset className="flex shrink-0 flex-wrap text-[13px] max-md:w-full" aria-label={t(label)}>
+    <fieldset className="flex shrink-0 flex-wrap text-sm max-md:w-full" aria-label={t(label)}>
       {options.map((option) => (
         <button
           key={option.en}

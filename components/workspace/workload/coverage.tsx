@@ -15,7 +15,7 @@ export function Coverage({ workload }: { workload: Workload }): ReactNode {
   if (gaps.length === 0) return null;
   return (
     <Notice kind="warning" title={t({ en: 'These figures are incomplete', zh: '以下统计不完整' })}>
-      <ul className="wrap-anywhere text-[13px]">
+      <ul className="wrap-anywhere text-sm">
         {gaps.map((gap) => (
           <li key={gap.en}>{t(gap)}</li>
         ))}

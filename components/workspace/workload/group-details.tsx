@@ -18,7 +18,7 @@ export interface GroupContext {
   by: GroupBy;
 }
 
-const code = 'whitespace-pre-wrap wrap-anywhere font-mono text-[12px]';
+const code = 'whitespace-pre-wrap wrap-anywhere font-mono text-xs';
 
 /** Leads to a user's limits. A guest has no account. */
 export function LimitsLink({ clusterId, isOperator, user }: GroupContext & { user: string }): ReactNode {
@@ -26,7 +26,7 @@ export function LimitsLink({ clusterId, isOperator, user }: GroupContext & { use
   if (!isOperator || !user || user === 'guest') return null;
   return (
     <Link
-      className="touch inline-block whitespace-nowrap text-[13px] text-accent underline"
+      className="touch inline-block whitespace-nowrap text-sm text-accent underline"
       aria-label={t({ en: `Limits of ${user}`, zh: `${user} 的资源限制` })}
       href={`/clusters/${clusterId}/accounts?user=${encodeURIComponent(user)}#limits`}
     >
@@ -82,7 +82,7 @@ export function GroupDetails({ group, ...context }: GroupContext & { group: Quer
   const t = useT();
   const isShape = context.by === 'shape';
   return (
-    <dl className="grid gap-x-4 py-1 text-[13px] md:grid-cols-[max-content_minmax(0,1fr)] md:gap-y-2">
+    <dl className="grid gap-x-4 py-1 text-sm md:grid-cols-[max-content_minmax(0,1fr)] md:gap-y-2">
       <Part name={{ en: 'Period before', zh: '上一时间段' }}>{t(beforeWords(group))}</Part>
       <Part
         name={isShape ? { en: 'Run by', zh: '执行用户' } : { en: 'Heaviest queries', zh: '耗时最多的查询' }}

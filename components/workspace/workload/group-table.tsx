@@ -70,7 +70,7 @@ function GroupRow({ group, ...context }: GroupContext & { group: QueryGroup }): 
                 : `${t({ en: 'Slower', zh: '变慢' })} ${slowdown(group)}`}
             </Badge>
           ) : null}
-          <span className={by === 'shape' ? 'font-mono text-[12px]' : undefined}>
+          <span className={by === 'shape' ? 'font-mono text-xs' : undefined}>
             {group.key || t({ en: '(empty)', zh: '（空）' })}
           </span>
         </>

@@ -43,7 +43,7 @@ export function PeriodPicker({ period, now, onChange, onLatest }: Props): ReactN
     if (typed) onChange(typed);
   };
   return (
-    <Form onSubmit={submit} className="flex flex-wrap items-center gap-x-3 gap-y-2 text-[13px]">
+    <Form onSubmit={submit} className="flex flex-wrap items-center gap-x-3 gap-y-2 text-sm">
       <Choice
         label={{ en: 'Period', zh: '时间段' }}
         options={presets}

@@ -96,7 +96,7 @@ export function WorkloadView(props: Props): ReactNode {
         <h2 id={titleId} className="font-semibold">
           {t({ en: 'Why was it slow?', zh: '为什么慢？' })}
         </h2>
-        <p className="text-[13px] text-muted">
+        <p className="text-sm text-muted">
           {t({
             en: 'Drag over a period on a chart to see its queries.',
             zh: '在图表上拖选一个时间段，查看该时间段的查询。',

@@ -53,7 +53,7 @@ export function About({ id, line, locked }: Props): ReactNode {
   const known = parameterNamed(line.name);
   const facts = known ? factsOf(known, line) : [needsRestart];
   return (
-    <p id={id} className="wrap-anywhere col-span-full @4xl:grid grid-cols-subgrid text-[12px] text-muted">
+    <p id={id} className="wrap-anywhere col-span-full @4xl:grid grid-cols-subgrid text-xs text-muted">
       <span className="mr-2">
         {t(known ? { en: known.description_en, zh: known.description_zh } : undescribed)}{' '}
         {known?.deprecated ? t({ en: known.deprecated, zh: known.deprecated_zh ?? known.deprecated }) : null}

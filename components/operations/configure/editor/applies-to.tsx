@@ -17,7 +17,7 @@ export function AppliesTo({ row, total }: { row: NodeRow; total: number }) {
   const lost = new Map(shadowed.map(({ alias, line }) => [alias, line]));
   const count = matches.length - shadowed.length;
   return (
-    <span className="group relative text-[12px] text-muted">
+    <span className="group relative text-xs text-muted">
       <button type="button" aria-describedby={id} className="min-h-6 text-left underline decoration-dotted">
         {count === 0 ? (
           <Badge tone="attention">{t({ en: 'never applies', zh: '全部被覆盖' })}</Badge>
@@ -28,7 +28,7 @@ export function AppliesTo({ row, total }: { row: NodeRow; total: number }) {
       <span
         id={id}
         role="tooltip"
-        className="hidden absolute top-full left-0 z-20 max-h-64 w-60 overflow-auto rounded border border-line bg-panel p-2 text-[13px] shadow group-focus-within:block group-hover:block"
+        className="hidden absolute top-full left-0 z-20 max-h-64 w-60 overflow-auto rounded border border-line bg-panel p-2 text-sm shadow group-focus-within:block group-hover:block"
       >
         {matches.map((alias) => (
           <span key={alias} className="block">

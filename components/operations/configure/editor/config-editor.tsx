@@ -102,7 +102,7 @@ export function ConfigEditor(props: EditorProps): ReactNode {
   );
   return (
     <EditorContext value={{ ...props, marks, targets, words, wanted: wanted?.key, goTo, rename }}>
-      <div ref={root} className="@container text-[13px]">
+      <div ref={root} className="@container text-sm">
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1 border-line border-b px-4 py-2">
           <SearchField
             value={words}

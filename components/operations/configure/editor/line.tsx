@@ -129,7 +129,7 @@ function Change({ line: { key, saved } }: { line: EditorLine }): ReactNode {
   const before = saved.key === key ? value : `${saved.key}=${value}`;
   const text =
     saved.value === undefined ? { en: 'new', zh: '新增' } : { en: `was ${before}`, zh: `原值：${before}` };
-  return <span className="wrap-anywhere text-[12px]">{t(text)}</span>;
+  return <span className="wrap-anywhere text-xs">{t(text)}</span>;
 }
 
 const whenInUse =
@@ -176,7 +176,7 @@ function Buttons({ line, id, onOverride }: Props): ReactNode {
           aria-label={t({ en: `Set ${key} per node`, zh: `按节点设置 ${key}` })}
           onClick={onOverride}
         >
-          <span className="font-normal text-[12px] text-muted">{t({ en: 'Per node', zh: '按节点' })}</span>
+          <span className="font-normal text-xs text-muted">{t({ en: 'Per node', zh: '按节点' })}</span>
         </Button>
       ) : null}
     </>

@@ -23,7 +23,7 @@ export function Problem({ id, problem, onUse }: ProblemProps): ReactNode {
     <p
       id={id}
       aria-live="polite"
-      className={cx('wrap-anywhere relative pl-5 text-[13px]', certain ? 'text-failed' : 'text-attention')}
+      className={cx('wrap-anywhere relative pl-5 text-sm', certain ? 'text-failed' : 'text-attention')}
     >
       <Icon aria-hidden className="absolute top-0.75 left-0 size-3.5" />
       {t(problem.text)}

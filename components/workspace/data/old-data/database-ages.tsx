@@ -110,7 +110,7 @@ function Months({
           </Button>
         </div>
       ) : null}
-      {mayOperate && !mayDelete ? <p className="text-[13px] text-muted">{t(needsAdministrator)}</p> : null}
+      {mayOperate && !mayDelete ? <p className="text-sm text-muted">{t(needsAdministrator)}</p> : null}
     </>
   );
 }
@@ -139,7 +139,7 @@ export function DatabaseLine({ clusterId, listed, userRole, startsOpen, named }:
       <details className="group/ages" open={isOpen} onToggle={(e) => setOpen(e.currentTarget.open)}>
         <summary className="flex min-h-7 flex-wrap items-center gap-x-3">
           <ChevronRight aria-hidden className="-mr-1 size-4 shrink-0 text-muted group-open/ages:rotate-90" />
-          <h3 className="wrap-anywhere font-mono font-semibold text-[13px]">{database}</h3>
+          <h3 className="wrap-anywhere font-mono font-semibold text-sm">{database}</h3>
           {bytes === undefined ? null : (
             <span className="font-semibold tabular-nums">{t(bytesWords(bytes, named.length > 0))}</span>
           )}

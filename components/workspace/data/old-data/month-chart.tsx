@@ -32,7 +32,7 @@ export function MonthChart({ months, isPartial, selected, onSelect }: Props) {
   const height = (bytes: number) => ({ height: bytes > 0 ? Math.max(2, (bytes / most) * HEIGHT_PX) : 0 });
   return (
     <fieldset className="min-w-0">
-      <legend className="text-[13px] text-muted">
+      <legend className="text-sm text-muted">
         {t({
           en: 'Size by month. Select the oldest month that you need, to see how much is older.',
           zh: '按月统计的占用空间。选择需要保留的最早月份，可查看更早的数据有多少。',
@@ -44,7 +44,7 @@ export function MonthChart({ months, isPartial, selected, onSelect }: Props) {
             key={bar.label}
             title={`${grouped(bytesIn(bar))} B`}
             className={cx(
-              'relative flex min-w-16 max-w-24 flex-1 cursor-pointer flex-col items-center justify-end rounded border border-transparent px-1 py-1 text-[12px] tabular-nums',
+              'relative flex min-w-16 max-w-24 flex-1 cursor-pointer flex-col items-center justify-end rounded border border-transparent px-1 py-1 text-xs tabular-nums',
               'outline-accent hover:bg-raised has-checked:border-accent has-checked:font-semibold has-focus-visible:outline-2',
               selected && bar.start < selected && 'rounded-none bg-attention-ground',
             )}
@@ -66,7 +66,7 @@ export function MonthChart({ months, isPartial, selected, onSelect }: Props) {
           </label>
         ))}
       </div>
-      <div className="flex items-center gap-1.5 text-[13px] text-muted empty:hidden">
+      <div className="flex items-center gap-1.5 text-sm text-muted empty:hidden">
         {months.some(({ coldBytes }) => coldBytes > 0) ? (
           <>
             <span className={cx('size-3', hot)} />
