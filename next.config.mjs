@@ -1,3 +1,5 @@
+import { randomUUID } from 'node:crypto';
+
 // The script policy needs a new nonce for every response, so it is set in server/front.mjs.
 const headers = [
   { key: 'X-Content-Type-Options', value: 'nosniff' },
@@ -11,6 +13,7 @@ const isShipped = process.env.DECK_STANDALONE === '1';
 /** @type {import('next').NextConfig} */
 const config = {
   poweredByHeader: false,
+  env: { CONSOLE_BUILD: randomUUID() },
   headers: async () => [{ source: '/:path*', headers }],
   distDir: process.env.DECK_DIST ?? '.next',
   ...(isShipped && { output: 'standalone' }),

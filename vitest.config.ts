@@ -48,7 +48,7 @@ export default defineConfig({
           ...bounds,
           // A process per file would double the time that the tests take.
           pool: 'threads',
-          include: ['lib/**/*.test.ts', 'e2e/**/*.test.ts', '{scripts,server}/**/*.test.ts'],
+          include: ['lib/**/*.test.ts', 'e2e/**/*.test.{ts,tsx}', '{scripts,server}/**/*.test.ts'],
           exclude: [...exclude, '**/*.int.test.ts'],
         },
       },

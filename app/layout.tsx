@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
+import { QueriesProvider } from '@/components/form/queries-provider';
 import { ToastProvider } from '@/components/ui/toast';
 import { LocaleProvider } from '@/lib/core/i18n/client';
 import { getLocale, getTheme, getZone } from '@/lib/core/i18n/locale';
@@ -15,11 +16,6 @@ export const dynamic = 'force-dynamic';
 // Sets the theme before the first paint for users who follow their system theme.
 const followSystem = `(function(){var e=document.documentElement;if(e.dataset.theme==='system')e.dataset.theme=matchMedia('(prefers-color-scheme: dark)').matches?'dark':'light'})()`;
 
-// A failed action is explained from the newest timing entries, and a full buffer would drop them.
-const keepNewTimings =
-  'performance.onresourcetimingbufferfull=function(){performance.clearResourceTimings()}';
-const firstScript = `${followSystem};${keepNewTimings}`;
-
 export default async function RootLayout({ children }: { children: ReactNode }) {
   const locale = await getLocale();
   const nonce = (await headers()).get('x-nonce') ?? '';
@@ -28,11 +24,13 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
       <head>
         {/* Browsers hide the nonce from scripts, so it differs when React hydrates. */}
         {/* biome-ignore lint/security/noDangerouslySetInnerHtml: a constant of this file */}
-        <script nonce={nonce} suppressHydrationWarning dangerouslySetInnerHTML={{ __html: firstScript }} />
+        <script nonce={nonce} suppressHydrationWarning dangerouslySetInnerHTML={{ __html: followSystem }} />
       </head>
       <body className="font-sans">
         <LocaleProvider locale={locale} zone={await getZone()}>
-          <ToastProvider>{children}</ToastProvider>
+          <QueriesProvider>
+            <ToastProvider>{children}</ToastProvider>
+          </QueriesProvider>
         </LocaleProvider>
       </body>
     </html>

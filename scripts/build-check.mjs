@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { reportChecks } from './check/results.mjs';
 import { root } from './prepare.mjs';
 
-const LIMIT_BYTES = 180_000;
+const LIMIT_BYTES = 220_000;
 const LIMITED = [
   '/clusters',
   '/clusters/new',

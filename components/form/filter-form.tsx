@@ -1,17 +1,25 @@
 'use client';
 
-import Form from 'next/form';
+import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { isSound } from '@/components/ui/use-problem';
+import { Form } from '@/components/ui/form';
+import type { Fields } from './use-fields';
 
-/** A form that opens the page `action`, with its named fields in the address. */
-export function FilterForm({ action, children }: { action: string; children: ReactNode }): ReactNode {
+interface Props {
+  form: Fields<Record<string, string>>;
+  action: string;
+  children: ReactNode;
+}
+
+/** A form that opens the page `action`, with its values in the address. */
+export function FilterForm({ form, action, children }: Props): ReactNode {
+  const router = useRouter();
+  const given = () => Object.entries(form.checked()).filter(([, value]) => value);
   return (
     <Form
-      noValidate
-      action={action}
+      form={form}
       className="flex flex-wrap items-end gap-3 border-line border-b p-3"
-      onSubmit={(event) => isSound(event.currentTarget) || event.preventDefault()}
+      onSubmit={() => router.push(`${action}?${new URLSearchParams(given())}`)}
     >
       {children}
     </Form>

@@ -1,5 +1,6 @@
-import { fetchJson } from '@/lib/core/http/fetch-json';
+import { fetchJson, fetchOk } from '@/lib/core/http/fetch-json';
 import type { InputOf, RequestName, ResultOf } from '@/lib/entry/api/requests';
+import { outdate } from './outdate';
 
 /** Returns the address of a GET request or an upload, for a link or a stream. A list repeats its parameter. */
 export function addressOf<N extends RequestName>(name: N, input: InputOf<N>): string {
@@ -16,9 +17,15 @@ export const read = <N extends RequestName>(
   signal?: AbortSignal,
 ): Promise<ResultOf<N>> => fetchJson(addressOf(name, input), { signal });
 
-/** Fetches a POST request that must not wait for other actions, or make them wait. Throws a `FetchError`. */
-export const post = <N extends RequestName>(
+/** Fetches a POST request, and outdates what it has changed. Throws a `FetchError`. */
+export async function post<N extends RequestName>(
   name: N,
   input: InputOf<N>,
   signal?: AbortSignal,
-): Promise<ResultOf<N>> => fetchJson(`/api/${name}`, { body: input, signal });
+): Promise<ResultOf<N>> {
+  const response = await fetchOk(`/api/${name}`, { body: input, signal });
+  const result = await response.json();
+  const changes = response.headers.get('deck-changes');
+  if (changes) outdate(JSON.parse(changes), true);
+  return result;
+}

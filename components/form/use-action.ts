@@ -1,68 +1,68 @@
 'use client';
 
-import { useState, useTransition } from 'react';
-import { offline, type ShownError } from '@/components/ui/error-notice';
+import { startTransition, useState } from 'react';
+import type { ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';
-import type { ActionResult } from '@/lib/core/http/action-result';
+import { requestPath } from '@/lib/change-control/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { InputOf, RequestName, ResultOf, SaveName } from '@/lib/entry/api/requests';
-import { requestAction } from '@/lib/entry/api/server-action';
+import { renderChangedPage } from './outdate';
+import { post } from './requests';
+import { shownError } from './use-request';
 
-export type Action<I, T> = (input: I) => Promise<ActionResult<T>>;
+/** Sends something to Deck. Throws a `FetchError`. */
+export type Action<I, T> = (input: I) => Promise<T>;
 export type Noted<N extends RequestName> = InputOf<N> & { note?: string | undefined };
-type Options<T> = { done?: (data: T) => unknown; failed?: () => void; success?: Text };
 
-interface Running<I> {
+export interface Outcomes<T> {
+  /** The state that it sets appears together with the page's new content. */
+  done?: (data: T) => unknown;
+  failed?: (error: ShownError) => void;
+  success?: Text | undefined;
+}
+
+export interface Running<I> {
   run(input: I): void;
   busy: boolean;
   error: ShownError | undefined;
   clear(): void;
 }
 
-/** Sends a change through the server action. A save needs `useSave`. */
-export const send = <N extends Exclude<RequestName, SaveName>>(name: N, input: Noted<N>) =>
-  requestAction(name, input) as Promise<ActionResult<ResultOf<N>>>;
-
-/** Loads the explanations on demand, because every page has forms. If they cannot be loaded, Deck is down. */
-const whyFailed = (since: number): Promise<ShownError> =>
-  import('./gateway-error').then(
-    async ({ failedActionError }) => (await failedActionError(since)) ?? offline,
-    () => offline,
-  );
-
-/**
- * Sends a request, or calls a function that does, and tracks its busy state and error. `done` is called after success;
- * a promise that it returns counts as part of the action.
- */
+/** Sends a request, or calls a function that does, and tracks its busy state and error. A save needs `useSave`. */
 export function useAction<N extends Exclude<RequestName, SaveName>>(
   name: N,
-  options?: Options<ResultOf<N>>,
+  outcomes?: Outcomes<ResultOf<N>>,
 ): Running<Noted<N>>;
-export function useAction<I, T>(action: Action<I, T>, options?: Options<T>): Running<I>;
-export function useAction<T>(given: string | Action<object, T>, options: Options<T> = {}): Running<object> {
-  const action =
-    typeof given === 'string'
-      ? (input: object) => requestAction(given, input) as Promise<ActionResult<T>>
-      : given;
+export function useAction<I, T>(action: Action<I, T>, outcomes?: Outcomes<T>): Running<I>;
+export function useAction<T>(given: string | Action<never, T>, outcomes: Outcomes<T> = {}): Running<never> {
   const [error, setError] = useState<ShownError>();
-  const [busy, start] = useTransition();
+  const [busy, setBusy] = useState(false);
   const toast = useToast();
   const t = useT();
-  const run = (input: object): void =>
-    start(async () => {
-      setError(undefined);
-      const since = performance.now();
-      const result = await action(input).catch(
-        async (): Promise<ActionResult<T>> => ({ ok: false, error: await whyFailed(since) }),
-      );
-      if (!result.ok) {
-        setError({ ...result.error, retry: () => run(input) });
-        options.failed?.();
-        return;
-      }
-      if (options.success) toast('ok', t(options.success));
-      await options.done?.(result.data);
+  const run = async (input: never): Promise<void> => {
+    setError(undefined);
+    setBusy(true);
+    let data: T;
+    try {
+      data = await (typeof given === 'string'
+        ? (post(given as RequestName, input) as Promise<T>)
+        : given(input));
+    } catch (thrown) {
+      const shown = shownError(thrown);
+      // The change waits for approval.
+      if (shown.requestId) location.assign(requestPath(shown.requestId));
+      setError({ ...shown, retry: () => void run(input) });
+      setBusy(false);
+      return outcomes.failed?.(shown);
+    }
+    // Only the result is a transition. While an asynchronous one is pending, React holds back every navigation.
+    startTransition(() => {
+      if (outcomes.success) toast('ok', t(outcomes.success));
+      outcomes.done?.(data);
+      renderChangedPage();
+      setBusy(false);
     });
-  return { run, busy, error, clear: () => setError(undefined) };
+  };
+  return { run: (input) => void run(input), busy, error, clear: () => setError(undefined) };
 }

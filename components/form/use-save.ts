@@ -1,31 +1,54 @@
 'use client';
 
 import { useRef } from 'react';
-import type { ActionResult } from '@/lib/core/http/action-result';
+import type { Outdated } from '@/components/ui/conflict';
+import { canonicalJson } from '@/lib/core/differences';
 import { versionOf } from '@/lib/core/versions';
 import type { Replaced, ResultOf, SaveName } from '@/lib/entry/api/requests';
-import { requestAction } from '@/lib/entry/api/server-action';
+import { post } from './requests';
 import type { Action, Noted } from './use-action';
+import { shownError } from './use-request';
+
+interface Saving<N extends SaveName> {
+  save: Action<Noted<N>, ResultOf<N>>;
+  /** `read` is no longer what the next save would replace. */
+  outdated: Outdated | undefined;
+}
+
+/** Like `useSave`, for a form: its input rests on what it showed first, even if the page under it changes. */
+export function useKeptSave<N extends SaveName>(name: N, read: Replaced<N> | undefined): Saving<N> {
+  const current = canonicalJson(read ?? null);
+  // After a save, `read` lags behind for a moment, and is still the one that is `known`.
+  const seen = useRef({ value: read as unknown, known: current }).current;
+  if (current === canonicalJson(seen.value ?? null)) seen.known = current;
+  const towards = (after: unknown): Outdated => ({
+    before: seen.value,
+    after,
+    accept: () => void Object.assign(seen, { value: after, known: current }),
+  });
+  const save = async (input: Noted<N>): Promise<ResultOf<N>> => {
+    try {
+      const answer = await post(name, { ...(input as object), version: versionOf(seen.value) } as never);
+      const { data, saved } = answer as { data: ResultOf<N>; saved?: unknown };
+      if (saved !== undefined) seen.value = saved;
+      return data;
+    } catch (thrown) {
+      const error: ReturnType<typeof shownError> & { saved?: unknown; current?: { value: unknown } } =
+        shownError(thrown);
+      if (error.saved !== undefined) seen.value = error.saved;
+      if (error.current) error.conflict = towards(error.current.value);
+      throw thrown;
+    }
+  };
+  return { save, outdated: current === seen.known ? undefined : towards(read) };
+}
 
 /**
- * Returns the action of a request that replaces a value. `read` is that value as the form showed it when it mounted: a
- * page may refresh under a form, whose input still rests on what it saw first. If the value has changed since, the
+ * Returns the action of a control that replaces a value, which it shows as `read`. If the value has changed since, the
  * error shows how, and offers to overwrite it.
  */
-export function useSave<N extends SaveName>(
-  name: N,
-  read: Replaced<N> | undefined,
-): Action<Noted<N>, ResultOf<N>> {
-  const seen = useRef<unknown>(read);
-  return async (input) => {
-    const before = seen.current;
-    const result = await requestAction(name, { ...(input as object), version: versionOf(before) });
-    if (result.saved !== undefined) seen.current = result.saved;
-    if (result.ok || !result.error.current) return result as ActionResult<ResultOf<N>>;
-    const after = result.error.current.value;
-    const accept = (): void => {
-      seen.current = after;
-    };
-    return { ok: false, error: Object.assign(result.error, { conflict: { before, after, accept } }) };
-  };
+export function useSave<N extends SaveName>(name: N, read: Replaced<N> | undefined): Saving<N>['save'] {
+  const { save, outdated } = useKeptSave(name, read);
+  outdated?.accept();
+  return save;
 }

@@ -6,13 +6,16 @@ import { zoneProblem } from '@/lib/core/format/typed-zone';
 import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
+  name?: string;
+  field?: string;
+  error?: string | undefined;
   className?: string;
   value: string;
   onChange: (zone: string) => void;
 }
 
 /** A time zone with suggestions. Says what to enter instead of an unknown or ambiguous one. */
-export function ZoneField({ className, value, onChange }: Props) {
+export function ZoneField({ className, value, onChange, error, ...named }: Props) {
   const t = useT();
   const list = useId();
   // The server's list differs from the browser's, so it cannot be rendered there.
@@ -23,11 +26,11 @@ export function ZoneField({ className, value, onChange }: Props) {
     <div className={className}>
       <TextField
         required
-        field="timeZone"
+        {...named}
         autoComplete="off"
         list={list}
         label={t({ en: 'Time zone', zh: '时区' })}
-        error={problem && t(problem)}
+        error={problem ?? error}
         value={value}
         onChange={({ target }) => onChange(target.value)}
       />

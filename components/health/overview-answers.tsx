@@ -2,7 +2,6 @@
 
 import { Square, XCircle } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { useProblems } from '@/components/monitoring/overview/use-problems';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Link } from '@/components/ui/link';
@@ -130,9 +129,5 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
 }
 
 export default function OverviewAnswers(props: Props): ReactNode {
-  return (
-    <QueriesProvider>
-      <Current {...props} />
-    </QueriesProvider>
-  );
+  return <Current {...props} />;
 }

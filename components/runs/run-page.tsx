@@ -1,7 +1,6 @@
 'use client';
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { outdateQueries } from '@/components/form/tab-queries';
 import { useWatchedCluster } from '@/components/monitoring/status/use-live';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
@@ -62,8 +61,6 @@ export function RunPage(props: Props): ReactNode {
   const isOfTask = next !== undefined;
   useWatchedCluster(initial.clusterId);
   useRefreshOnEnd(isOfTask, initial, stored, link);
-  // On leaving: a short run ends before the answers that it made wrong would expire.
-  useEffect(() => outdateQueries, []);
   // Today's nodes say nothing about a run that was over before the page opened.
   const [wasOver] = useState(initial.status === 'succeeded' && !isOfTask);
   // The failed step already shows this error, with its host.

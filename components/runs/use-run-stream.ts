@@ -2,7 +2,6 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { addressOf } from '@/components/form/requests';
-import { useOwnStream } from '@/components/monitoring/status/use-live';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import type { LogLine, RunView } from '@/lib/runs/view';
 
@@ -22,7 +21,6 @@ export function useRunStream(initial: RunView) {
   const [lines, setLines] = useState<LogLine[]>([]);
   const [link, setLink] = useState<LinkState>('connecting');
   const skew = useRef(0);
-  useOwnStream(true);
   useEffect(() => {
     let last: number | undefined;
     const stream = keepStream({

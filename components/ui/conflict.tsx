@@ -5,6 +5,7 @@ import { type Difference, differences, isSecretMark } from '@/lib/core/differenc
 import { useT } from '@/lib/core/i18n/client';
 import { Button } from './button';
 import { Differences } from './differences';
+import { Notice } from './notice';
 
 /** The value that a form has read, and the current one. After `accept`, its next save replaces that. */
 export interface Outdated {
@@ -20,6 +21,30 @@ const secretChanged = {
 
 const inWords = (change: Difference): Difference =>
   isSecretMark(change) ? { ...change, ...secretChanged } : change;
+
+const heads = [
+  { en: 'When you opened it', zh: '打开时' },
+  { en: 'Now', zh: '当前' },
+] as const;
+
+/** Says that the value which a form would replace has changed. `accept` makes the form start over. */
+export function OutdatedNotice({ before, after, accept }: Outdated): ReactNode {
+  const t = useT();
+  return (
+    <Notice
+      kind="warning"
+      title={t({
+        en: 'This form is outdated. It was changed elsewhere.',
+        zh: '此表单已过期：内容已在别处被修改。',
+      })}
+    >
+      <Differences changes={differences(before, after).map(inWords)} heads={[...heads]} />
+      <Button className="mt-2" onClick={accept}>
+        {t({ en: 'Start over with the current values', zh: '按当前值重新填写' })}
+      </Button>
+    </Notice>
+  );
+}
 
 /** What has changed since a form was opened. Inside a form, the button submits it, with its input as it is now. */
 export function Conflict({ before, after, accept, retry }: Outdated & { retry?(): void }): ReactNode {
@@ -37,13 +62,7 @@ export function Conflict({ before, after, accept, retry }: Outdated & { retry?()
   };
   return (
     <div ref={own} className="mt-2 space-y-2">
-      <Differences
-        changes={differences(before, after).map(inWords)}
-        heads={[
-          { en: 'When you opened it', zh: '打开时' },
-          { en: 'Now', zh: '当前' },
-        ]}
-      />
+      <Differences changes={differences(before, after).map(inWords)} heads={[...heads]} />
       <p>
         {t({
           en: 'Overwriting saves the whole form. This can undo the changes above, even in fields that you did not edit.',

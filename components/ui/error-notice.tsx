@@ -4,12 +4,12 @@ import { type ReactNode, useSyncExternalStore } from 'react';
 import { useT } from '@/lib/core/i18n/client';
 import type { Remedy, Text } from '@/lib/core/text';
 import { onUnavailable, unavailableReason } from '@/lib/core/unavailable';
+import { AtFields } from './at-fields';
+import { Button } from './button';
 import { CodeLink } from './code-link';
 import type { Outdated } from './conflict';
 import { lazily } from './lazily';
 import { Notice } from './notice';
-
-const AtFields = lazily(async () => ({ default: (await import('./at-fields')).AtFields }));
 
 const Conflict = lazily(async () => ({ default: (await import('./conflict')).Conflict }));
 
@@ -21,6 +21,8 @@ export interface ShownError {
   /** What is wrong with each input, by its path in the request. */
   fields?: Record<string, Text>;
   conflict?: Outdated;
+  /** The change has become this request for approval. */
+  requestId?: string;
   /** Sends the same request again. */
   retry?(): void;
 }
@@ -64,8 +66,9 @@ function Evidence({ seen }: { seen: string }): ReactNode {
 
 function Whole({ error, kind }: { error: ShownError; kind: Kind }): ReactNode {
   const t = useT();
+  const reload = <Button onClick={() => location.reload()}>{t({ en: 'Reload', zh: '刷新页面' })}</Button>;
   return (
-    <Notice kind={kind} title={t(error.text)}>
+    <Notice kind={kind} title={t(error.text)} action={error.code === 'DECK-UPDATED' ? reload : undefined}>
       {error.seen ? <Evidence seen={error.seen} /> : null}
       {error.remedy ? <p className="mt-1">{t(error.remedy)}</p> : null}
       {error.conflict ? <Conflict {...error.conflict} retry={error.retry} /> : null}

@@ -1,24 +1,34 @@
 'use client';
 
 import {
+  type ChangeEvent,
   type ComponentProps,
   type InputHTMLAttributes,
   type ReactNode,
   type SelectHTMLAttributes,
+  type SyntheticEvent,
   type TextareaHTMLAttributes,
   useId,
 } from 'react';
 import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { cx } from './cx';
-import { useProblem } from './use-problem';
 
 export const controlClass =
   'w-full rounded border border-line-strong bg-panel text-ink px-2 h-8 placeholder:text-muted disabled:opacity-60 aria-invalid:border-failed';
 
-interface FieldProps {
-  label: ReactNode;
-  help?: ReactNode;
-  error?: ReactNode;
+/** A message in both languages, or anything that can be rendered. */
+export type Words = Text | ReactNode;
+
+export function Said({ words }: { words: Words }): ReactNode {
+  const t = useT();
+  return words && typeof words === 'object' && 'zh' in words ? t(words) : words;
+}
+
+export interface FieldProps {
+  label: Words;
+  help?: Words;
+  error?: Words;
   /** The input's key in the request, or the end of its path. The server's message for that key appears here. */
   field?: string;
   className?: string;
@@ -26,12 +36,12 @@ interface FieldProps {
 
 type Ties = { id: string; 'data-field'?: string; 'aria-describedby'?: string; 'aria-invalid'?: true };
 
-function FieldError({ id, children }: { id: string; children: ReactNode }): ReactNode {
-  return (
+export function FieldError({ id, error }: { id?: string; error: Words }): ReactNode {
+  return error ? (
     <p id={id} className="text-sm text-failed" aria-live="polite">
-      {children}
+      <Said words={error} />
     </p>
-  );
+  ) : null;
 }
 
 /**
@@ -39,19 +49,16 @@ function FieldError({ id, children }: { id: string; children: ReactNode }): Reac
  * it to them.
  */
 export function useField<P extends FieldProps>(
-  { label, help, error: own, field, className, ...rest }: P,
+  { label, help, error, field, className, ...rest }: P,
   control: (props: Ties & Omit<P, keyof FieldProps>) => ReactNode,
 ) {
   const id = useId();
-  const t = useT();
-  const { problem, listeners } = useProblem((rest as { value?: unknown }).value);
-  const error = own || (problem && t(problem));
   const describedBy =
     [help ? `${id}-help` : '', error ? `${id}-error` : ''].filter(Boolean).join(' ') || undefined;
   return (
-    <div className={cx('flex flex-col gap-1', className)} {...listeners}>
+    <div className={cx('flex flex-col gap-1', className)}>
       <label htmlFor={id} className="font-medium">
-        {label}
+        <Said words={label} />
       </label>
       {control({
         id,
@@ -62,10 +69,10 @@ export function useField<P extends FieldProps>(
       })}
       {help ? (
         <p id={`${id}-help`} className="text-sm text-muted">
-          {help}
+          <Said words={help} />
         </p>
       ) : null}
-      {error ? <FieldError id={`${id}-error`}>{error}</FieldError> : null}
+      <FieldError id={`${id}-error`} error={error} />
     </div>
   );
 }
@@ -83,10 +90,52 @@ export function withSecretValue({ value, ...props }: ComponentProps<'input'>): C
   };
 }
 
-export function TextField({ mono, ...props }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
-  const refresh = cx(controlClass, mono && 'font-mono text-sm');
+type InputProps = TextProps &
+  InputHTMLAttributes<HTMLInputElement> & {
+    /** Spaces at its ends can be meant, as in a pattern. They always are in a password. */
+    asTyped?: boolean;
+  };
+
+/** Returns handlers that remove the spaces and invisible characters which come along when text is copied. */
+export function trimming({
+  onChange,
+  onBlur,
+  onKeyDown,
+}: InputHTMLAttributes<HTMLInputElement>): ComponentProps<'input'> {
+  const trim = ({ currentTarget: input }: SyntheticEvent<HTMLInputElement>): boolean => {
+    const clean = input.value.replace(/[\u200B\u2060\uFEFF]/g, '').trim();
+    const differs = clean !== input.value;
+    if (differs) input.value = clean;
+    return differs;
+  };
+  const finish = (event: SyntheticEvent<HTMLInputElement>): void => {
+    if (trim(event)) onChange?.(event as ChangeEvent<HTMLInputElement>);
+  };
+  return {
+    onChange(event) {
+      if ((event.nativeEvent as InputEvent).inputType?.startsWith('insertFrom')) trim(event);
+      onChange?.(event);
+    },
+    onBlur(event) {
+      finish(event);
+      onBlur?.(event);
+    },
+    onKeyDown(event) {
+      if (event.key === 'Enter' && !event.nativeEvent.isComposing) finish(event);
+      onKeyDown?.(event);
+    },
+  };
+}
+
+export function TextField({ mono, asTyped, ...props }: InputProps) {
+  const className = cx(controlClass, mono && 'font-mono text-sm');
+  const isSecret = props.type === 'password';
   return useField(props, (control) => (
-    <input className={refresh} {...(props.type === 'password' ? withSecretValue(control) : control)} />
+    <input
+      className={className}
+      {...(isSecret ? withSecretValue(control) : control)}
+      {...(isSecret || asTyped ? undefined : trimming(props))}
+    />
   ));
 }
 
@@ -113,35 +162,68 @@ export function Options({ of }: { of: string[] }) {
   return of.map((value) => <option key={value}>{value}</option>);
 }
 
-interface CheckboxProps {
+interface GroupProps extends FieldProps {
+  name?: string;
+  /** Only screen readers get the label. */
+  hidesLabel?: boolean;
+  children: ReactNode;
+}
+
+/** Several controls for one value, such as the boxes of a list, with that value's error. */
+export function FieldGroup({ label, hidesLabel, help, error, field, name, className, children }: GroupProps) {
+  const id = useId();
+  return (
+    <fieldset
+      name={name}
+      data-field={field}
+      aria-describedby={error ? id : undefined}
+      className="min-w-0 space-y-1"
+    >
+      <legend className={hidesLabel ? 'sr-only' : 'font-medium'}>
+        <Said words={label} />
+      </legend>
+      <div className={className ?? 'flex flex-col gap-1'}>{children}</div>
+      {help ? (
+        <p className="text-muted text-sm">
+          <Said words={help} />
+        </p>
+      ) : null}
+      <FieldError id={id} error={error} />
+    </fieldset>
+  );
+}
+
+interface CheckboxProps extends Pick<FieldProps, 'error' | 'field'> {
+  name?: string;
   checked: boolean;
   disabled?: boolean;
   required?: boolean;
   /** Uses the browser's default size. */
   small?: boolean;
   onChange: (checked: boolean) => void;
-  children: ReactNode;
+  /** In place of `children`. */
+  label?: Words;
+  children?: ReactNode;
 }
 
 /** A checkbox with its label. */
-export function CheckboxField({ small, onChange, children, ...rest }: CheckboxProps) {
+export function CheckboxField({ small, onChange, label, children, error, field, ...rest }: CheckboxProps) {
   const id = useId();
-  const t = useT();
-  const { problem, listeners } = useProblem(rest.checked);
   return (
     <>
-      <label className="flex items-center gap-2" {...listeners}>
+      <label className="flex items-center gap-2">
         <input
           type="checkbox"
           className={small ? undefined : 'size-4'}
-          aria-invalid={problem && true}
-          aria-describedby={problem && id}
+          data-field={field}
+          aria-invalid={error ? true : undefined}
+          aria-describedby={error ? id : undefined}
           {...rest}
           onChange={(e) => onChange(e.target.checked)}
         />
-        {children}
+        {children ?? <Said words={label} />}
       </label>
-      {problem ? <FieldError id={id}>{t(problem)}</FieldError> : null}
+      <FieldError id={id} error={error} />
     </>
   );
 }

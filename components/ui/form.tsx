@@ -1,56 +1,61 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
-import { useT } from '@/lib/core/i18n/client';
-import type { Text } from '@/lib/core/text';
-import { Notice } from './notice';
-import { isSound, problemOf } from './use-problem';
+import { createContext, type ReactNode, type RefObject } from 'react';
+import type { Outdated } from './conflict';
+import { lazily } from './lazily';
+
+const OutdatedNotice = lazily(async () => ({ default: (await import('./conflict')).OutdatedNotice }));
+
+/** Shows messages at the fields that their paths name, until `clear`. Returns those that have no field. */
+type Place = (messages: Record<string, string>) => { rest: string[]; clear?(): void };
+
+/** What `useFields` and `useRequestForm` give to a `Form`. */
+export interface FormBinding {
+  ref: RefObject<HTMLFormElement | null>;
+  place: Place;
+  /** Checks the values, and calls `submit` unless a field then shows an error. */
+  ifValid(submit: () => void): void;
+  isChecking: boolean;
+  /** Sends the values. */
+  send?(): void;
+  /** It replaces a stored value, which may have changed since it was read. */
+  saves?: { outdated: Outdated | undefined } | undefined;
+}
+
+const nowhere: Place = (messages) => ({ rest: Object.values(messages) });
+
+/** Lets an `ErrorNotice` inside a form move its messages to the fields. */
+export const PlaceContext = createContext(nowhere);
 
 interface Props {
+  /** Only a form without fields has none. */
+  form?: FormBinding | undefined;
   className?: string;
   onSubmit?: () => void;
-  /** Receives the named fields, in place of `onSubmit`. */
-  action?: (fields: FormData) => void;
-  /** React empties the fields after an `action`. This keeps them. */
-  keepsInput?: boolean;
   children: ReactNode;
 }
 
-const preventReset = (form: HTMLFormElement | null): void =>
-  form?.addEventListener('reset', (event) => event.preventDefault());
-
-/** A form with stacked fields. It is submitted only if they are sound, and shows Deck's messages, not the browser's. */
-export function Form({ className = 'flex flex-col gap-3', onSubmit, action, keepsInput, children }: Props) {
-  const t = useT();
-  // For a bare control, such as one in a table, which has no room for a message.
-  const [stray, setStray] = useState<{ label: string | null; text: Text }>();
+/** A form with stacked fields. It is submitted only if they are valid, and shows Deck's messages, not the browser's. */
+export function Form({ form, className = 'flex flex-col gap-3', onSubmit, children }: Props): ReactNode {
+  const submit = (): void => (onSubmit ?? form?.send)?.();
   return (
     <form
       noValidate
-      ref={keepsInput ? preventReset : undefined}
+      // Before its script has loaded, a form that used GET would put a password into the address.
+      method="dialog"
+      ref={form?.ref}
       className={className}
-      action={action}
-      onInput={() => setStray(undefined)}
-      onInvalid={(event) => {
-        if (event.defaultPrevented || event.nativeEvent instanceof CustomEvent) return;
-        const control = event.target as HTMLInputElement;
-        void problemOf(control).then((text) =>
-          setStray((first) => first ?? (text && { label: control.ariaLabel, text })),
-        );
-      }}
+      data-saves={form?.saves && ''}
       onSubmit={(event) => {
-        setStray(undefined);
-        const sound = isSound(event.currentTarget);
-        if (!sound || !action) event.preventDefault();
-        if (sound) onSubmit?.();
+        event.preventDefault();
+        // React passes on the event of a form in a dialog inside this one.
+        if (event.target !== event.currentTarget) return;
+        if (form) form.ifValid(submit);
+        else submit();
       }}
     >
-      {children}
-      {stray ? (
-        <Notice kind="error" title={stray.label ?? undefined}>
-          {t(stray.text)}
-        </Notice>
-      ) : null}
+      {form?.saves?.outdated ? <OutdatedNotice {...form.saves.outdated} /> : null}
+      <PlaceContext value={form?.place ?? nowhere}>{children}</PlaceContext>
     </form>
   );
 }

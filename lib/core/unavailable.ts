@@ -1,4 +1,5 @@
-// In the browser: why Deck does not serve requests, if it has said so. Its database may be down, or it is a standby.
+// In the browser: why Deck does not serve requests, if it has said so. Its database may be down, it is a standby, or
+// it was updated.
 import type { FetchError } from './http/fetch-json';
 import type { Remedy, Text } from './text';
 
@@ -18,9 +19,9 @@ export function onUnavailable(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Takes the reason from a 503 response. Any other response, or none, clears it. */
+/** Takes the reason from such an error. Any other response, or none, clears it. */
 export function noteAvailability(error?: FetchError): void {
-  const next = error?.status === 503 ? error.shown : undefined;
+  const next = error?.status === 503 || error?.shown?.code === 'DECK-UPDATED' ? error.shown : undefined;
   if (next?.code === reason?.code) return;
   reason = next;
   for (const listener of listeners) listener();

@@ -36,7 +36,7 @@ const DEFAULT_HOSTS = 3;
 const LAYERS = [
   [/^scripts\/verify\.mjs$/, 'verify'],
   [/\.int\.test\.ts$|^e2e\/cancelled-runs\/.*\.walk\.ts$/, 'integration'],
-  [/^(lib|e2e|scripts|server)\/.*\.test\.ts$/, 'unit'],
+  [/^(lib|e2e|scripts|server)\/.*\.test\.tsx?$/, 'unit'],
   [/^e2e\/.*\.(spec|walk)\.ts$|^scripts\/build-check\.mjs$/, 'e2e'],
 ];
 /** The quick check has these beside verify and the unit tests. */

@@ -1,6 +1,5 @@
 import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { OpenAlertsView } from '@/components/alerts/open-alerts';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { coverageGaps } from '@/lib/alerts/channels/coverage';
 import { openIncidents } from '@/lib/alerts/incidents/queries';
 import { can, highestRole, visibleClusters } from '@/lib/core/access';
@@ -10,7 +9,7 @@ import { pageUser } from '@/lib/identity/auth/session';
 export default async function AlertsPage() {
   const user = await pageUser('viewer', 'any');
   return (
-    <QueriesProvider>
+    <>
       <CoverageNotice
         gaps={await coverageGaps(user.access)}
         next={can(user.access, 'administrator') ? 'edit' : 'ask'}
@@ -19,6 +18,6 @@ export default async function AlertsPage() {
         initial={await openIncidents(visibleClusters(user.access))}
         mayAcknowledge={hasRole(highestRole(user.access), 'operator')}
       />
-    </QueriesProvider>
+    </>
   );
 }

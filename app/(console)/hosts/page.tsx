@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { HostsView } from '@/components/inventory/hosts/hosts-view';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -12,15 +11,13 @@ export default async function HostsPage() {
   const user = await pageUser('viewer', 'any');
   const [hosts, logins] = await Promise.all([hostsNow(user.access), loginsFor(user)]);
   return (
-    <QueriesProvider>
-      <HostsView
-        initial={JSON.stringify(hosts)}
-        logins={logins}
-        mayOperate={hasRole(user.role, 'operator')}
-        mayRoute={hasRole(user.role, 'administrator')}
-      >
-        <RejectedHostLogins user={user} />
-      </HostsView>
-    </QueriesProvider>
+    <HostsView
+      initial={JSON.stringify(hosts)}
+      logins={logins}
+      mayOperate={hasRole(user.role, 'operator')}
+      mayRoute={hasRole(user.role, 'administrator')}
+    >
+      <RejectedHostLogins user={user} />
+    </HostsView>
   );
 }

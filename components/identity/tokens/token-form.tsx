@@ -1,13 +1,12 @@
 'use client';
 
-import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { send } from '@/components/form/use-action';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
+import { useRequestForm } from '@/components/form/use-request-form';
+import { CheckboxField, FieldGroup, SelectField, TextField } from '@/components/ui/field';
+import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/roles';
-import type { CreateTokenInput } from '@/lib/identity/tokens/schemas';
 
 export interface TokenChoices {
   clusters: { id: string; name: string }[];
@@ -22,48 +21,38 @@ export function TokenForm({
   done,
 }: TokenChoices & { done: (secret: string) => void }) {
   const t = useT();
-  const [input, setInput] = useState<CreateTokenInput>({
-    name: '',
-    role: 'viewer',
-    clusterIds: null,
-    days: 90,
+  const form = useRequestForm('createToken', {
+    values: { name: '', role: 'viewer', clusterIds: null, days: 90 },
+    done: ({ secret }) => done(secret),
+    success: { en: 'Token created.', zh: '已创建令牌。' },
   });
-  const { clusterIds } = input;
+  const { clusterIds } = form.values;
   return (
-    <ActionForm
-      send={() => send('createToken', input)}
-      done={({ secret }) => done(secret)}
-      success={{ en: 'Token created.', zh: '已创建令牌。' }}
-      verb={{ en: 'Create token', zh: '创建令牌' }}
-    >
+    <ActionForm form={form} verb={{ en: 'Create token', zh: '创建令牌' }}>
       <TextField
-        field="name"
-        label={t({ en: 'Name', zh: '名称' })}
+        {...form.field('name')}
+        label={{ en: 'Name', zh: '名称' }}
         required
-        maxLength={60}
         autoComplete="off"
-        value={input.name}
-        onChange={(e) => setInput({ ...input, name: e.target.value })}
-        help={t({
+        help={{
           en: 'The audit log shows the token’s name next to your user name.',
           zh: '审计日志会在您的用户名旁显示此名称。',
-        })}
+        }}
       />
       <SelectField
-        label={t({ en: 'Role', zh: '角色' })}
-        value={input.role}
-        onChange={(e) => setInput({ ...input, role: e.target.value as RoleName })}
-        help={t({
+        {...form.field('role')}
+        label={{ en: 'Role', zh: '角色' }}
+        help={{
           en: 'A viewer token can only read. An operator token can also start operations. An administrator token can start operations even during a change freeze.',
           zh: '查看者令牌只读；操作员令牌还可发起操作；管理员令牌还可在冻结期内强制执行。',
-        })}
+        }}
       >
         <WordOptions words={roleNames} of={roles.filter((role) => hasRole(highestRole, role))} />
       </SelectField>
       <SelectField
-        label={t({ en: 'Clusters', zh: '集群' })}
+        label={{ en: 'Clusters', zh: '集群' }}
         value={clusterIds ? 'selected' : 'all'}
-        onChange={(e) => setInput({ ...input, clusterIds: e.target.value === 'all' ? null : [] })}
+        onChange={(e) => form.set({ clusterIds: e.target.value === 'all' ? null : [] })}
       >
         <option value="all">
           {t({ en: 'All clusters that you can access', zh: '您有权访问的所有集群' })}
@@ -73,26 +62,26 @@ export function TokenForm({
         ) : null}
       </SelectField>
       {clusterIds ? (
-        <fieldset className="flex max-h-48 flex-col gap-1 overflow-y-auto">
-          <legend className="sr-only">{t({ en: 'Selected clusters', zh: '指定集群' })}</legend>
-          {clusters.map(({ id, name }) => {
-            const others = clusterIds.filter((each) => each !== id);
-            return (
-              <CheckboxField
-                key={id}
-                checked={clusterIds.includes(id)}
-                onChange={(on) => setInput({ ...input, clusterIds: on ? [...others, id] : others })}
-              >
-                {name}
-              </CheckboxField>
-            );
-          })}
-        </fieldset>
+        <FieldGroup
+          {...form.group('clusterIds')}
+          label={{ en: 'Selected clusters', zh: '指定集群' }}
+          hidesLabel
+          className="flex max-h-48 flex-col gap-1 overflow-y-auto"
+        >
+          {clusters.map(({ id, name }) => (
+            <CheckboxField
+              key={id}
+              label={name}
+              checked={clusterIds.includes(id)}
+              onChange={() => form.set({ clusterIds: toggled(clusterIds, id) })}
+            />
+          ))}
+        </FieldGroup>
       ) : null}
       <SelectField
-        label={t({ en: 'Expires after', zh: '有效期' })}
-        value={input.days}
-        onChange={(e) => setInput({ ...input, days: Number(e.target.value) })}
+        {...form.field('days')}
+        label={{ en: 'Expires after', zh: '有效期' }}
+        onChange={(e) => form.set({ days: Number(e.target.value) })}
       >
         {lifetimes.map((days) => (
           <option key={days} value={days}>

@@ -3,7 +3,6 @@
 import { useRouter } from 'next/navigation';
 import { type ReactNode, type SyntheticEvent, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { useAction } from '@/components/form/use-action';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -64,28 +63,26 @@ export function NewHostDialogs({ onAdded, onClose }: Props): ReactNode {
           isComparing ? { en: 'Compare host keys', zh: '核对主机密钥' } : { en: 'Add hosts', zh: '添加主机' },
         )}
       >
-        <QueriesProvider>
-          <div className="flex flex-col gap-3">
-            {inventory && ids.length === 0 ? (
-              <AddHosts
-                credentials={credentials}
-                jumps={mayRoute ? hosts : undefined}
-                done={(added) => {
-                  setIds(added);
-                  loading.run({});
-                }}
-              />
-            ) : null}
-            {isComparing ? <HostKeys ids={ids} hosts={hosts} done={settle} /> : null}
-            {hasCompared ? (
-              <div {...contained} className="flex flex-col gap-3">
-                <UnreadyHosts hosts={addedIn(hosts)} credentials={credentials} onChanged={settle} />
-              </div>
-            ) : null}
-            {inventory || loading.error ? null : <Spinner label={t({ en: 'Loading…', zh: '正在加载…' })} />}
-            <ErrorNotice error={loading.error ?? settling.error} />
-          </div>
-        </QueriesProvider>
+        <div className="flex flex-col gap-3">
+          {inventory && ids.length === 0 ? (
+            <AddHosts
+              credentials={credentials}
+              jumps={mayRoute ? hosts : undefined}
+              done={(added) => {
+                setIds(added);
+                loading.run({});
+              }}
+            />
+          ) : null}
+          {isComparing ? <HostKeys ids={ids} hosts={hosts} done={settle} /> : null}
+          {hasCompared ? (
+            <div {...contained} className="flex flex-col gap-3">
+              <UnreadyHosts hosts={addedIn(hosts)} credentials={credentials} onChanged={settle} />
+            </div>
+          ) : null}
+          {inventory || loading.error ? null : <Spinner label={t({ en: 'Loading…', zh: '正在加载…' })} />}
+          <ErrorNotice error={loading.error ?? settling.error} />
+        </div>
       </Dialog>
     </div>,
     document.body,

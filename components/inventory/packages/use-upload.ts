@@ -2,6 +2,7 @@
 
 import { useRef, useState } from 'react';
 import type { ShownError } from '@/components/ui/error-notice';
+import { BUILD, BUILD_KEY } from '@/lib/core/build';
 
 export interface UploadState {
   fileName: string;
@@ -60,6 +61,7 @@ export function useUpload(done: (id: string) => void, addressFor: (name: string)
     };
     xhr.open('POST', addressFor(file.name));
     xhr.setRequestHeader('content-type', 'application/zip');
+    xhr.setRequestHeader(BUILD_KEY, BUILD);
     xhr.send(file);
   };
   return { state, error, send, cancel: () => current.current?.abort() };

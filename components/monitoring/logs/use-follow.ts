@@ -2,7 +2,6 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { addressOf } from '@/components/form/requests';
-import { useOwnStream } from '@/components/monitoring/status/use-live';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import type { FollowEvents, LogCursor } from '@/lib/monitoring/logs/types';
 import { type LogQuery, pageInput } from './log-query';
@@ -43,7 +42,6 @@ export function useFollow(
   const on = query.follow && logs.length > 0 && loading !== 'first';
   const latest = useRef({ logs, query });
   latest.current = { logs, query };
-  useOwnStream(on);
   useEffect(() => {
     if (!on) return setLink('off');
     const { logs: now, query: asked } = latest.current;

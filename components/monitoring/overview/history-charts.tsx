@@ -2,7 +2,6 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { read } from '@/components/form/requests';
 import { shownError } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -184,9 +183,5 @@ function Charts(props: Props) {
 
 /** Charts of metrics over time. Metrics without values are omitted. */
 export function HistoryCharts(props: Props) {
-  return (
-    <QueriesProvider>
-      <Charts {...props} />
-    </QueriesProvider>
-  );
+  return <Charts {...props} />;
 }

@@ -1,7 +1,6 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { useHealthQuery } from '@/components/monitoring/status/use-health-query';
 import { useT } from '@/lib/core/i18n/client';
 import { diskUsage, memoryUsage } from '@/lib/monitoring/overview/usage';
@@ -34,9 +33,7 @@ export default function HostUsage({ nodes, ...host }: Props): ReactNode {
   const disk = diskUsage(nodes);
   return (
     <div className="ml-auto flex items-center gap-x-3 text-xs md:gap-x-6">
-      <QueriesProvider>
-        <Memory {...host} />
-      </QueriesProvider>
+      <Memory {...host} />
       {disk ? <UsageBar label={t({ en: 'Disk', zh: '磁盘' })} usage={disk} /> : null}
     </div>
   );

@@ -1,3 +1,4 @@
+import { outdate, setConnected } from '@/components/form/outdate';
 import { addressOf } from '@/components/form/requests';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/monitoring/status/wire';
@@ -33,8 +34,13 @@ function handlersOf(store: LiveStore, again: () => void): Handlers {
       store.set({ cluster });
     },
     alerts: (alerts) => store.set({ alerts }),
+    changes: (changes) => {
+      outdate(changes);
+      setConnected(true);
+    },
     run: (run) => store.set({ run }),
     beat: ({ now, at, intervalMs, diskFull = false }) => {
+      store.heardAt = Date.now();
       if (diskFull !== (store.state.diskFull ?? false)) store.set({ diskFull });
       store.clock = {
         aheadMs: Date.now() - now,
@@ -50,9 +56,12 @@ export function connect(store: LiveStore, clusterId: string | undefined): () => 
   // The previous cluster's timestamp does not apply to this one.
   delete store.clock.at;
   const stream = keepStream({
-    address: () => addressOf('live', { cluster: clusterId }),
+    address: () =>
+      addressOf('live', { cluster: clusterId, missedMs: Date.now() - store.heardAt + silenceMs }),
     on: handlersOf(store, () => stream.again()),
     silenceMs,
+    yieldsFirst: true,
+    onGap: () => setConnected(false),
     onLink: (link) => link !== store.state.link && store.set({ link }),
   });
   return stream.close;

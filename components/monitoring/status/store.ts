@@ -14,9 +14,7 @@ export interface LiveState {
   alerts: AlertCounts;
   /** Deck's own disk is full. */
   diskFull?: boolean;
-  /** How many parts of the page have an event stream of their own. */
-  ownStreams: number;
-  /** The cluster whose nodes such a part shows, and which is therefore polled often. */
+  /** The cluster that the page is about, if its address does not say so. */
   watched?: string | undefined;
   /** Name of the open stream, used to report which nodes are on screen. */
   stream?: string;
@@ -37,12 +35,14 @@ export class LiveStore {
   /** The state at the time the server rendered the page. */
   readonly first: LiveState;
   clock: LiveClock = { aheadMs: 0 };
+  /** When the stream last showed that it works. */
+  heardAt = performance.timeOrigin;
   /** Nodes on screen, by the part of the page that shows them. */
   readonly onScreen = new Map<string, string[]>();
   readonly #listeners = new Set<() => void>();
 
   constructor(first: Pick<LiveState, 'summaries' | 'alerts'>) {
-    this.first = { link: 'connecting', ownStreams: 0, ...first };
+    this.first = { link: 'connecting', ...first };
     this.state = this.first;
   }
 

@@ -52,18 +52,7 @@ export function useRunNudge(clusterId: string, changed: () => void): void {
   }, [run]);
 }
 
-/** Declares that this component has its own event stream while `on`, so that the tab does not open another. */
-export function useOwnStream(on: boolean): void {
-  const store = useLiveStore();
-  useEffect(() => {
-    if (!on) return;
-    const count = (by: number) => store.set({ ownStreams: store.state.ownStreams + by });
-    count(1);
-    return () => count(-1);
-  }, [store, on]);
-}
-
-/** Keeps a cluster's status current on a page that has its own event stream. */
+/** Keeps a cluster's status current on a page whose address does not name it. */
 export function useWatchedCluster(clusterId: string): void {
   const store = useLiveStore();
   useEffect(() => {

@@ -1,6 +1,5 @@
 'use client';
 
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { shownError, useRequest } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -50,9 +49,5 @@ function Losses({ clusterId }: { clusterId: string }) {
 
 /** What removing a cluster from Deck means for its table backups. */
 export default function ForgottenBackups({ clusterId }: { clusterId: string }) {
-  return (
-    <QueriesProvider>
-      <Losses clusterId={clusterId} />
-    </QueriesProvider>
-  );
+  return <Losses clusterId={clusterId} />;
 }

@@ -1,6 +1,5 @@
 'use client';
 
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { useRequest } from '@/components/form/use-request';
 import { Pending } from '@/components/operations/configure/pending';
 import { Link } from '@/components/ui/link';
@@ -77,9 +76,5 @@ function Lost({ clusterId, nodes, reassures }: Props) {
 
 /** Lists the tables that lose their last replica while the nodes are down. */
 export function LostTables(props: Props) {
-  return (
-    <QueriesProvider>
-      <Lost {...props} />
-    </QueriesProvider>
-  );
+  return <Lost {...props} />;
 }

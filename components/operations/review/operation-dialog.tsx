@@ -5,7 +5,7 @@ import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { Form } from '@/components/ui/form';
+import { Form, type FormBinding } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import type { ControlledReview } from '@/lib/change-control/start';
 import { type Finding, forbids } from '@/lib/core/finding';
@@ -37,6 +37,8 @@ interface Props<K extends Kind> {
   danger?: boolean;
   /** The operation's own form fields. */
   form?: ReactNode;
+  /** Their state, from `useFields`. The review's errors appear at these fields. */
+  fields?: FormBinding;
   /** Button for a finding that different input would resolve. */
   fix?: { text: Text; onFix: () => void };
   /** Content specific to this operation. */
@@ -148,6 +150,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   return (
     <Frame open wide onClose={onClose} title={title}>
       <Form
+        form={props.fields}
         onSubmit={() => {
           if (input && seen && !why)
             beginning.begin(

@@ -1,4 +1,5 @@
 // How the browser asks Deck. Every page loads this file, so keep it small.
+import { BUILD, BUILD_KEY } from '@/lib/core/build';
 import type { Remedy, Text } from '@/lib/core/text';
 
 /** What `fetchJson` throws. Without a response, it has neither property. */
@@ -18,16 +19,14 @@ interface Options {
 export async function fetchOk(address: string, { body, signal }: Options = {}): Promise<Response> {
   const response = await fetch(address, {
     signal,
-    ...(body && {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(body),
-    }),
+    headers: { [BUILD_KEY]: BUILD, ...(body && { 'content-type': 'application/json' }) },
+    ...(body && { method: 'POST', body: JSON.stringify(body) }),
   });
   if (response.ok) return response;
   const { status } = response;
   const answer = await response.json().catch(() => undefined);
-  throw Object.assign(new Error(`${status}`), { status, shown: answer?.error?.text && answer.error });
+  const shown = answer?.error?.text ? answer.error : undefined;
+  throw Object.assign(new Error(`${status}`), { status, shown });
 }
 
 /** Fetches JSON from Deck. Throws a `FetchError`. */

@@ -13,6 +13,7 @@ const statusOf: Record<string, number> = {
   'NOT-FOUND': 404,
   INVALID: 400,
   'RUN-ACTIVE': 409,
+  'DECK-UPDATED': 409,
   'TOO-LARGE': 413,
   'DATABASE-UNREACHABLE': 503,
 };
@@ -99,10 +100,10 @@ function invalidInput(error: ZodError): AppError {
 }
 
 /** Returns the HTTP response for anything thrown in a route handler. */
-export function toResponse(error: unknown): Response {
+export function toResponse(error: unknown, more?: object): Response {
   const body = withRemedies(publicError(error));
   return Response.json(
-    { error: body },
+    { error: { ...body, ...more } },
     { status: statusOf[body.code] ?? (isUnexpected(body.code) ? 500 : 422) },
   );
 }

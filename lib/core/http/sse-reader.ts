@@ -1,3 +1,4 @@
+import { BUILD, BUILD_KEY } from '@/lib/core/build';
 import { noteAvailability } from '@/lib/core/unavailable';
 import { type FetchError, fetchJson } from './fetch-json';
 
@@ -11,10 +12,17 @@ interface StreamReader {
   silenceMs?: number;
   /** Called with `lost` once the first reconnect has failed. */
   onLink: (link: 'live' | 'lost') => void;
+  /** Called whenever the connection ends, even if it is about to open again. */
+  onGap?: () => void;
+  /** It is cheap to reopen, so it gives way before other streams. */
+  yieldsFirst?: boolean;
 }
 
 const firstWaitMs = 500;
-const longestWaitMs = 15_000;
+const longestWaitMs = 5000;
+/** Over HTTP/1.1, all tabs of a browser share six connections, and pages need some too. More streams take turns. */
+const MOST_STREAMS = 4;
+const TURN_MS = 2000;
 
 function waitMs(failures: number): number {
   return Math.min(longestWaitMs, firstWaitMs * 2 ** failures) * (1 + Math.random() * 0.3);
@@ -45,26 +53,47 @@ class Reader {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private failures = 0;
   private closed = false;
+  private readonly id = Math.random();
+  /** Reaches the other streams of this and other tabs. Unlike a lock, it also exists on plain HTTP. */
+  private readonly others = new BroadcastChannel('streams');
+  /** The open streams that were opened after this one. */
+  private readonly newer = new Set<number>();
 
   constructor(private readonly options: StreamReader) {
     window.addEventListener('online', this.atOnce);
+    document.addEventListener('visibilitychange', this.open);
+    this.others.onmessage = ({ data: [id, isOpen] }) => {
+      if (isOpen) this.newer.add(id);
+      else this.newer.delete(id);
+      if (this.source && this.newer.size >= MOST_STREAMS - (options.yieldsFirst ? 1 : 0)) this.again(TURN_MS);
+    };
     this.open();
   }
 
-  again(): void {
-    this.source?.close();
-    this.later(() => this.open(), 0);
+  again(afterMs = 0): void {
+    this.disconnect();
+    this.later(this.open, afterMs);
   }
 
   close(): void {
     this.closed = true;
-    clearTimeout(this.timer);
+    this.disconnect();
     window.removeEventListener('online', this.atOnce);
-    this.source?.close();
+    document.removeEventListener('visibilitychange', this.open);
+    this.others.close();
+  }
+
+  private disconnect(): void {
+    clearTimeout(this.timer);
+    if (!this.source) return;
+    this.source.close();
+    this.source = undefined;
+    this.others.postMessage([this.id, false]);
+    this.options.onGap?.();
   }
 
   private readonly atOnce = () => {
-    if (this.failures > 1) this.later(() => this.open(), 0);
+    if (this.failures > 1) this.again();
   };
 
   private later(run: () => void, ms: number): void {
@@ -72,11 +101,17 @@ class Reader {
     this.timer = setTimeout(run, ms);
   }
 
-  private open(): void {
+  /** A hidden tab has no connection. It resumes when it is shown. */
+  private readonly open = (): void => {
     const { address, on, silenceMs } = this.options;
-    const source = new EventSource(address());
-    this.source?.close();
+    this.disconnect();
+    if (document.hidden) return;
+    const url = new URL(address(), location.href);
+    url.searchParams.set(BUILD_KEY, BUILD);
+    const source = new EventSource(url);
     this.source = source;
+    this.newer.clear();
+    this.others.postMessage([this.id, true]);
     source.onopen = () => {
       hasLeft = false;
       this.alive();
@@ -89,7 +124,7 @@ class Reader {
         handle(JSON.parse(data) as never, lastEventId);
       });
     }
-  }
+  };
 
   private alive(): void {
     const { silenceMs, onLink } = this.options;
@@ -101,13 +136,12 @@ class Reader {
 
   /** A browser reconnects after a dropped connection, but not after an error response. */
   private lost(): void {
-    this.source?.close();
     // Streams close now and then by design, so report only one that does not reconnect at once.
     if (this.failures > 0) {
       this.options.onLink('lost');
       void isSignedOut().then((out) => out && !this.closed && leaveForSignIn());
     }
-    this.later(() => this.open(), waitMs(this.failures++));
+    this.again(waitMs(this.failures++));
   }
 }
 

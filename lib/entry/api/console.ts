@@ -1,13 +1,17 @@
 import 'server-only';
 import { z } from 'zod';
 import { notVisible } from '@/lib/core/access';
+import { BUILD, BUILD_KEY } from '@/lib/core/build';
+import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
+import { requireAnywhere } from '@/lib/identity/auth/scope';
 import { actorOf, requireUser } from '@/lib/identity/auth/session';
 import { queryOf } from './parse';
-import { type Arrival, forConsole, perform } from './perform';
-import { type AnyRequest, paramsIn, pathFields } from './request';
+import { forConsole, perform } from './perform';
+import { type AnyRequest, paramsIn, pathFields, takesQuery } from './request';
 import { requestNamed } from './requests';
+import { forBrowser } from './subjects';
 
 const Param = z.union([z.string().min(1).max(300), z.int().transform(String)]);
 
@@ -20,41 +24,59 @@ function paramsOf(request: AnyRequest, fields: Record<string, unknown>): Record<
   return z.object(Object.fromEntries(names.map((name) => [name, Param]))).parse(fields);
 }
 
-/** Performs a request for the signed-in user, if `admits` allows it on this way in. server/front.mjs has checked the origin. */
-export async function performInConsole(
-  name: string,
-  admits: (request: AnyRequest) => boolean,
-  { fields, ...arrival }: Pick<Arrival, 'http' | 'source'> & { fields(request: AnyRequest): Promise<object> },
-): Promise<{ request: AnyRequest; result: unknown; saved?: unknown }> {
+/** A tab of another build may mean something else by the same request. */
+function requireSameBuild(build: string | null): void {
+  if (build === null || build === BUILD) return;
+  throw new AppError('DECK-UPDATED', {
+    en: 'Deck was updated after this page was loaded, so nothing was done.',
+    zh: '此页面加载后 Deck 已更新，因此未执行任何操作。',
+    remedy: {
+      en: 'Copy any text that you want to keep, then reload the page.',
+      zh: '请先复制需要保留的输入内容，再刷新页面。',
+    },
+  });
+}
+
+/** Performs a request for the signed-in user. server/front.mjs has checked the origin. */
+async function respond(http: Request, name: string): Promise<Response> {
+  const url = new URL(http.url);
+  requireSameBuild(http.headers.get(BUILD_KEY) ?? url.searchParams.get(BUILD_KEY));
+  url.searchParams.delete(BUILD_KEY);
   const user = await requireUser('viewer');
+  const method = http.method === 'HEAD' ? 'GET' : http.method;
   const request = requestNamed(name);
-  if (!request || !admits(request)) throw notVisible();
-  const given = { ...(await fields(request)) };
-  const { result, saved } = await perform(request, {
-    ...arrival,
+  if (request?.method !== method) throw notVisible();
+  const given = takesQuery(request) ? queryOf(url) : { ...(await readJson(http)) };
+  // A form checks its input against the request's own schema, before it sends it.
+  if (!takesQuery(request) && url.searchParams.has('check')) {
+    requireAnywhere(user.access, request.role);
+    request.input?.parse(given);
+    return Response.json(null);
+  }
+  const { result, saved, changes } = await perform(request, {
+    http,
+    source: `${method} ${url.pathname}`,
     user,
     actor: await actorOf(user),
     params: paramsOf(request, given),
     fields: given,
     parse: (schema) => schema.parse(given) as Record<string, unknown>,
   });
-  return { request, saved, result: result instanceof Response ? result : forConsole(request, result) };
+  if (result instanceof Response) return result;
+  const data = forConsole(request, result) ?? null;
+  return Response.json(request.replaces ? { data, saved } : data, {
+    headers: request.audit && { 'Deck-Changes': JSON.stringify(forBrowser(changes, user.access)) },
+  });
 }
 
-/** Handles /api/NAME, which the console uses for reads, files and streams. Never throws. */
+/** Handles /api/NAME, through which the console makes every request. Never throws. */
 export async function handleConsole(
   http: Request,
   { params }: { params: Promise<{ name: string }> },
 ): Promise<Response> {
-  const url = new URL(http.url);
-  const method = http.method === 'HEAD' ? 'GET' : http.method;
-  const response = await performInConsole((await params).name, (request) => request.method === method, {
-    http,
-    source: `${method} ${url.pathname}`,
-    fields: async ({ upload }) => (method === 'GET' || upload ? queryOf(url) : readJson(http)),
-  })
-    .then(({ result }) => (result instanceof Response ? result : Response.json(result ?? null)))
-    .catch(toResponse);
+  const response = await respond(http, (await params).name).catch((error) =>
+    toResponse(error, { saved: error?.saved }),
+  );
   // Responses are specific to one account and must not be cached.
   const isStream = response.headers.get('Cache-Control')?.includes('no-transform');
   response.headers.set('Cache-Control', isStream ? 'no-store, no-transform' : 'no-store');

@@ -1,11 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
 import { withRemedies } from '@/lib/core/remedies/remedies';
+import type { Change } from '@/lib/core/subjects';
 import { requireUnlocked } from '@/lib/identity/auth/exemption';
 import { authorize, requireAnywhere } from '@/lib/identity/auth/scope';
 import type { SessionUser } from '@/lib/identity/auth/session';
 import { whileSignedIn } from '@/lib/identity/auth/streams';
 import type { Actor } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { requireCluster } from './existing-cluster';
 import type { Once } from './idempotency';
 import { auditRefusal } from './refusals';
@@ -38,6 +40,7 @@ interface Performed {
   actor: Caller;
   /** What a save has left in the place of the value that it replaced. */
   saved?: unknown;
+  changes: Change[];
 }
 
 const Nothing = z.object({});
@@ -90,7 +93,11 @@ export async function perform(request: AnyRequest, arrival: Arrival): Promise<Pe
     const outcome = request.replaces
       ? await saveIfCurrent(request, { input, actor, version }, run)
       : { result: await run() };
-    return { ...outcome, input, actor };
+    const clusters = typeof input.clusterId === 'string' ? [input.clusterId] : undefined;
+    const changed = (request.audit && request.subjects) || [];
+    announce(changed, clusters);
+    const changes = changed.map((subject) => ({ subject, clusters, at: Date.now() }));
+    return { ...outcome, input, actor, changes };
   } catch (error) {
     if (request.method === 'POST')
       await auditRefusal(error, {

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { RoleName } from '@/lib/core/roles';
+import type { Subject } from '@/lib/core/subjects';
 import type { Exemption } from '@/lib/identity/auth/exemption';
 import type { Scope } from '@/lib/identity/auth/scope';
 import type { SessionUser } from '@/lib/identity/auth/session';
@@ -48,8 +49,8 @@ type Spec<I, S, R, V> = Kind & {
   replaces?(input: I, actor: Caller): Awaitable<V>;
   /** The change that it reviews, which the audit entry of a denial names. */
   reviews?: AuditAction;
-  /** The console renders its page again afterwards. */
-  refreshes?: true;
+  /** What it reads or changes, if that is not what `requests.ts` says about its file. */
+  subjects?: Subject[];
   run(input: I, actor: Caller, context: Context): Awaitable<R>;
 };
 

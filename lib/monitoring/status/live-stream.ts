@@ -27,6 +27,8 @@ export interface LiveStreamOptions {
   gzip: boolean;
   /** Aborted when the client disconnects. */
   signal: AbortSignal;
+  /** Adds events of its own. */
+  opened?: (out: EventWriter) => void;
 }
 
 const streams = () => singleton('live-streams', () => new Map<string, LiveStream>());
@@ -100,6 +102,7 @@ class LiveStream {
     this.send('hello', { stream: this.id });
     this.send('glances', { changed: statusSummaries(access) });
     this.send('alerts', visibleCounts(statusHub().alerts, access));
+    options.opened?.(out);
     this.beat();
   }
 

@@ -6,6 +6,8 @@ import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
+import { clusterSubjects } from '@/lib/core/subjects';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { loadStatusSettings, statusSettings } from '@/lib/platform/settings/status';
 import { stepStates } from '@/lib/runs/active-runs';
@@ -136,7 +138,9 @@ async function tellRun(runId: string): Promise<void> {
   if (!run) return;
   hub().events.emit('run', { runId, ...run });
   await readRuns();
-  if (!activeStatuses.some((status) => status === run.status)) await readClusters();
+  if (activeStatuses.some((status) => status === run.status)) return;
+  await readClusters();
+  announce(clusterSubjects, [run.clusterId]);
 }
 
 /** Coalesces a run's rapid changes into one event. */

@@ -1,4 +1,5 @@
 import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import type { SentChange } from '@/lib/core/subjects';
 import { significant } from './significant';
 import type { ClusterStatus, Figure, NodeStatus, StatusSummary } from './types';
 
@@ -22,6 +23,8 @@ export interface LiveEvents {
     /** Their worst severity, by the same keys. */
     worst?: Record<string, 'critical' | 'warning' | 'info'>;
   };
+  /** What has changed in Deck: at first while the tab had no stream, later as it happens. */
+  changes: SentChange[];
   /** A run changed. This is only a hint to fetch it again. */
   run: { clusterId: string; runId: string; status: string };
   /** Sent every second. `now` is the server's clock, and `at` is when the status was last confirmed. `diskFull` refers to Deck's own disk. */

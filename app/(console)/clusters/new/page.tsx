@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { NewCluster } from '@/components/operations/deploy/new-cluster';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
@@ -20,9 +19,7 @@ export default async function NewClusterPage() {
           zh: '为集群命名并选择主机。确认计划之前，Deck 不会改动主机。',
         })}
       />
-      <QueriesProvider>
-        <NewCluster {...forHosts} />
-      </QueriesProvider>
+      <NewCluster {...forHosts} />
     </>
   );
 }

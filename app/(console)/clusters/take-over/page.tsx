@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { TakeOver } from '@/components/operations/take-over/take-over';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
@@ -20,9 +19,7 @@ export default async function TakeOverPage() {
           zh: '请选择运行中的集群或单节点所在的主机。在您确认之前，Deck 不做任何改动。',
         })}
       />
-      <QueriesProvider>
-        <TakeOver {...forHosts} />
-      </QueriesProvider>
+      <TakeOver {...forHosts} />
     </>
   );
 }

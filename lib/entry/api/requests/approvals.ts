@@ -52,7 +52,7 @@ const refOf = ({ clusterId, requestId: id }: { clusterId: string; requestId: str
 
 const path = '/clusters/{clusterId}/requests/{requestId}';
 const tag = 'Change requests';
-const decide = { method: 'POST', tag, role: 'operator', exempt: 'request', refreshes: true } as const;
+const decide = { method: 'POST', tag, role: 'operator', exempt: 'request' } as const;
 
 export const approvals = {
   listRequests: request({

@@ -77,7 +77,6 @@ const write = {
   tag: 'Backups',
   role: 'administrator',
   exempt: 'request',
-  refreshes: true,
 } as const;
 
 export const backupPolicies = {

@@ -117,7 +117,6 @@ export const backups = {
     role: 'administrator',
     exempt: 'request',
     audit: 'setting.backups',
-    refreshes: true,
     input: changesOf(Schedule),
     output: Stored,
     replaces: async ({ clusterId }) => savedBackupSettings(await backupSettings(clusterId)),

@@ -59,7 +59,6 @@ const write = {
   tag: 'Alerts',
   role: 'administrator',
   exempt: 'deck-only',
-  refreshes: true,
 } as const;
 
 export const channels = {

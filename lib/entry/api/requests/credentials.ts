@@ -67,7 +67,6 @@ export const credentials = {
     output: z.object({ id: z.string() }),
     audit: 'credential.create',
     // Dialogs opened later must offer the new credential too.
-    refreshes: true,
     run: async (login, actor) => ({ id: await enterCredential(login, actor) }),
   }),
   updateCredential: request({

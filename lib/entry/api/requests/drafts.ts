@@ -92,7 +92,6 @@ export const drafts = {
     input: UpdateDraftInput.omit({ id: true }).extend({ fit: Fit, wizard: Wizard }),
     output: Draft,
     audit: 'cluster.update-draft',
-    refreshes: true,
     async run({ clusterId, fit, wizard, ...change }, actor) {
       const stored = await shownCluster(clusterId);
       await requireKnown(change);
@@ -184,7 +183,6 @@ export const drafts = {
     exempt: 'first-aid',
     input: ConfirmAccountInput,
     audit: 'cluster.confirm-account',
-    refreshes: true,
     run: confirmAccount,
   }),
   renewAccountPassword: request({
@@ -193,7 +191,6 @@ export const drafts = {
     summary: 'Change the password of the DolphinDB account that Deck uses',
     input: RenewAccountInput,
     audit: 'cluster.change-password',
-    refreshes: true,
     run: (input, actor) => renewDeckAccount(input, actor),
   }),
 };

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { rulesFor } from '@/lib/alerts/rules/rules';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { AppError } from '@/lib/core/errors';
-import { eventStreamHeaders } from '@/lib/core/http/sse';
+import { type EventWriter, eventStreamHeaders } from '@/lib/core/http/sse';
 import { chartEvents } from '@/lib/health/chart-events';
 import { type Charts, MOST_LINES } from '@/lib/monitoring/overview/chart-events';
 import { WHOLE } from '@/lib/monitoring/status/cluster-totals';
@@ -11,7 +11,9 @@ import { history } from '@/lib/monitoring/status/history';
 import { liveEventStream, setVisible } from '@/lib/monitoring/status/live-stream';
 import { liveNow } from '@/lib/monitoring/status/status';
 import { metricNames } from '@/lib/monitoring/status/wire';
+import { followChanges } from '@/lib/platform/db/changes/announce';
 import { request } from '../request';
+import { forBrowser } from '../subjects';
 
 const HOUR_MS = 3_600_000;
 /** Epoch milliseconds, up to the last moment that a Date can hold. */
@@ -41,15 +43,23 @@ export const live = {
     ...read,
     on: 'any',
     download: 'text/event-stream',
-    input: Watched,
-    run({ cluster }, { access }, { http, signal }) {
+    input: Watched.extend({ missedMs: z.coerce.number().default(0) }),
+    run({ cluster, missedMs }, { access }, { http, signal }) {
       const gzip = /\bgzip\b/.test(http.headers.get('accept-encoding') ?? '');
-      const stream = liveEventStream({ ...(cluster ? { clusterId: cluster } : {}), access, gzip, signal });
+      const opened = (out: EventWriter): void =>
+        followChanges(missedMs, (changes) => out.event('changes', forBrowser(changes, access)), out.signal);
+      const stream = liveEventStream({
+        ...(cluster && { clusterId: cluster }),
+        access,
+        gzip,
+        signal,
+        opened,
+      });
       // Without `no-transform`, Next compresses the response and flushes it after every event.
       return new Response(stream, { headers: { ...eventStreamHeaders, 'Cache-Control': 'no-store' } });
     },
   }),
-  /** One snapshot of the live stream, for pages with their own event stream and to check that the session is valid. */
+  /** One snapshot of the live stream, whose error tells a tab why its stream does not open. */
   liveNow: request({
     ...read,
     on: 'any',

@@ -84,7 +84,7 @@ const UNTESTED =
 const path = '/offsite-targets';
 const read = { method: 'GET', tag: 'Backups', role: 'administrator' } as const;
 const test = { ...read, method: 'POST', exempt: 'deck-only', audit: 'offsite-target.test' } as const;
-const write = { ...read, method: 'POST', exempt: 'deck-only', refreshes: true } as const;
+const write = { ...read, method: 'POST', exempt: 'deck-only' } as const;
 
 export const offsiteTargets = {
   listOffsiteTargets: request({

@@ -112,7 +112,6 @@ export const packages = {
     input: RegisterDownloadInput,
     output: Stored,
     audit: 'package.register-download',
-    refreshes: true,
     run: async (input, actor) => ({ id: await registerDownload(input, actor) }),
   }),
   registerImage: request({
@@ -122,7 +121,6 @@ export const packages = {
     input: RegisterImageInput,
     output: Stored,
     audit: 'package.register-image',
-    refreshes: true,
     run: async (input, actor) => ({ id: await registerImage(input, actor) }),
   }),
   deletePackage: request({
@@ -130,7 +128,6 @@ export const packages = {
     path: '/packages/{packageId}/delete',
     summary: 'Delete a package that no cluster uses',
     audit: 'package.delete',
-    refreshes: true,
     run: ({ packageId }, actor) => deletePackage(packageId, actor),
   }),
   uploadLicence: request({

@@ -63,7 +63,7 @@ const Move = named(
   }),
 );
 
-const write = { method: 'POST', tag: 'Clusters', refreshes: true } as const;
+const write = { method: 'POST', tag: 'Clusters' } as const;
 
 export const serverMove = {
   getServerMove: request({

@@ -51,7 +51,7 @@ const Forwarding = ReceiverInput.omit({ clientKey: true, sendHistory: true }).ex
 });
 
 const read = { method: 'GET', tag: 'Settings', role: 'viewer' } as const;
-const change = { method: 'POST', role: 'administrator', exempt: 'deck-only', refreshes: true } as const;
+const change = { method: 'POST', role: 'administrator', exempt: 'deck-only' } as const;
 const write = { ...change, tag: 'Settings' } as const;
 
 export const settings = {

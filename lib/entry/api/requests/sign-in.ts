@@ -15,7 +15,7 @@ import { db } from '@/lib/platform/db/client';
 import { request } from '../request';
 
 const test = { method: 'POST', role: 'administrator', exempt: 'reads' } as const;
-const write = { ...test, exempt: 'deck-only', refreshes: true } as const;
+const write = { ...test, exempt: 'deck-only' } as const;
 const own = { method: 'POST', role: 'viewer', on: 'any', exempt: 'deck-only' } as const;
 
 export const signIn = {
@@ -74,21 +74,18 @@ export const signIn = {
   }),
   enrolAuthenticator: request({
     ...own,
-    refreshes: true,
     audit: 'two-factor.enrol',
     input: EnrolInput,
     run: (input, actor, { user }) => enrol(user, input, actor),
   }),
   renewRecoveryCodes: request({
     ...own,
-    refreshes: true,
     audit: 'two-factor.recovery-codes',
     input: CodeInput,
     run: ({ code }, actor) => renewRecoveryCodes(actor.userId, code, actor),
   }),
   turnOffTwoFactor: request({
     ...own,
-    refreshes: true,
     audit: 'two-factor.turn-off',
     input: CodeInput,
     run: ({ code }, actor) => turnOffTwoFactor(actor.userId, code, actor),

@@ -26,7 +26,6 @@ const write = {
   tag: 'Alerts',
   role: 'operator',
   exempt: 'deck-only',
-  refreshes: true,
 } as const;
 
 export const silences = {

@@ -126,7 +126,6 @@ export const tableBackups = {
     description: MAY_BE_REQUESTED,
     role: 'operator',
     audit: 'restore-point.pin',
-    refreshes: true,
     input: z.object({
       pinned: z.boolean(),
       reason: PinReason.describe('Why you pin it. Every list shows it.'),

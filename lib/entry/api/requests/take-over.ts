@@ -97,7 +97,6 @@ export const takeOverRequests = {
     exempt: 'deck-only',
     input: z.object({ repair: Repair }),
     audit: 'host.update',
-    refreshes: true,
     run({ repair }, actor) {
       if (repair.kind === 'login' && !repair.credentialId)
         invalidField(['repair', 'credentialId'], {

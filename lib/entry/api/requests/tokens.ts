@@ -9,7 +9,7 @@ import { request } from '../request';
 import { Time } from '../schemas';
 
 // These have no path, because a token that could create another would outlive its own revocation.
-const write = { method: 'POST', role: 'viewer', on: 'any', exempt: 'deck-only', refreshes: true } as const;
+const write = { method: 'POST', role: 'viewer', on: 'any', exempt: 'deck-only' } as const;
 
 export const tokens = {
   getToken: request({

@@ -56,7 +56,7 @@ async function requireGrantable(clusters: object = {}): Promise<void> {
 }
 
 const read = { method: 'GET', tag: 'Users', role: 'administrator' } as const;
-const write = { ...read, method: 'POST', exempt: 'deck-only', refreshes: true } as const;
+const write = { ...read, method: 'POST', exempt: 'deck-only' } as const;
 
 export const users = {
   listUsers: request({

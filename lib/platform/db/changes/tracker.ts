@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { isInJob } from '@/lib/core/scheduler/faults';
 import { Prisma } from '../generated/client';
+import { announceRows } from './announce';
 import { addRead } from './reads';
 import { addRows, overlap, type Rows, type Tables, tablesIn } from './tables';
 import type { WriteListener } from './writes';
@@ -60,6 +61,7 @@ export class Tracker implements WriteListener {
 
   written(rows: Rows): void {
     if (rows.size === 0) return;
+    announceRows(rows, this.tables);
     const now = Date.now();
     for (const [key, value] of this.values)
       if (now >= value.until || overlap(rows, value.rows)) this.drop(key);

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { AccountPanel } from '@/components/operations/deploy/account-panel';
 import { ChangePasswordButton } from '@/components/operations/deploy/new-password';
 import { Panel } from '@/components/ui/panel';
@@ -28,9 +27,7 @@ export default async function AccountsPage({ params }: { params: Promise<{ clust
     <>
       <FeatureGate clusterId={id} feature="accounts">
         <FeatureGate clusterId={id} feature="changeAccounts" />
-        <QueriesProvider>
-          <AccountsView clusterId={id} deckAccount={cluster.consoleUser} mayChange={mayChange} />
-        </QueriesProvider>
+        <AccountsView clusterId={id} deckAccount={cluster.consoleUser} mayChange={mayChange} />
       </FeatureGate>
       <OwnAccountsSetting clusterId={id} folded />
       {can(user.access, 'operator') ? (

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { BackupsTable } from '@/components/operations/metadata-backup/backups-table';
 import { SchedulePanel } from '@/components/operations/metadata-backup/schedule-panel';
 import { TakeBackup } from '@/components/operations/metadata-backup/take-backup';
@@ -36,7 +35,6 @@ export default async function BackupsPage({ params }: { params: Promise<{ cluste
         });
   return (
     <div className="flex flex-col gap-3">
-      <RefreshOnRun clusterId={id} />
       <Panel title={title} actions={mayOperate ? <TakeBackup clusterId={id} /> : undefined}>
         {backups.length === 0 ? (
           <EmptyState title={t({ en: 'No backups yet', zh: '还没有备份' })}>

@@ -1,4 +1,3 @@
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { ChangeBar } from '@/components/operations/configure/change-bar';
 import { ConfigProvider } from '@/components/operations/configure/config-provider';
 import { ReviewDialog } from '@/components/operations/configure/review-dialog';
@@ -26,15 +25,13 @@ export default async function ConfigLayout({ children, params }: ClusterLayoutPr
       </Notice>
     );
   return (
-    <QueriesProvider>
-      <ConfigProvider clusterId={clusterId} userId={user.id} mayEdit={hasRole(user.role, 'operator')}>
-        <SubTabs
-          sections={navigation(user.access, t, { id: clusterId, capabilities: capabilitiesOf(cluster.spec) })}
-        />
-        {children}
-        <ChangeBar />
-        <ReviewDialog />
-      </ConfigProvider>
-    </QueriesProvider>
+    <ConfigProvider clusterId={clusterId} userId={user.id} mayEdit={hasRole(user.role, 'operator')}>
+      <SubTabs
+        sections={navigation(user.access, t, { id: clusterId, capabilities: capabilitiesOf(cluster.spec) })}
+      />
+      {children}
+      <ChangeBar />
+      <ReviewDialog />
+    </ConfigProvider>
   );
 }

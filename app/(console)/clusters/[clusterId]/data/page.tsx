@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { DataTab } from '@/components/workspace/data/data-tab';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -15,14 +14,12 @@ export default async function DataPage({ params, searchParams }: ClusterPageProp
   const { without } = await searchParams;
   return (
     <FeatureGate clusterId={id} feature="data">
-      <QueriesProvider>
-        <DataTab
-          clusterId={id}
-          userRole={user.role}
-          nodes={nodesOf(spec, 'datanode').map(({ alias }) => alias)}
-          without={typeof without === 'string' ? without : undefined}
-        />
-      </QueriesProvider>
+      <DataTab
+        clusterId={id}
+        userRole={user.role}
+        nodes={nodesOf(spec, 'datanode').map(({ alias }) => alias)}
+        without={typeof without === 'string' ? without : undefined}
+      />
     </FeatureGate>
   );
 }

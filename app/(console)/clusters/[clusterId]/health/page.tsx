@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { HealthPage } from '@/components/health/health-page';
 import { WriteProbe } from '@/components/health/write-probe';
 import { hasRole } from '@/lib/core/roles';
@@ -14,7 +13,7 @@ export default async function Page({ params }: { params: Promise<{ clusterId: st
   const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
   return (
-    <QueriesProvider>
+    <>
       <RejectedClusterLogin clusterId={id} userRole={user.role} />
       <HealthPage clusterId={id} mayOperate={hasRole(user.role, 'operator')}>
         <WriteProbe
@@ -24,6 +23,6 @@ export default async function Page({ params }: { params: Promise<{ clusterId: st
         />
       </HealthPage>
       <ClusterCertificates clusterId={id} userRole={user.role} />
-    </QueriesProvider>
+    </>
   );
 }

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { LicencePage } from '@/components/operations/licence/licence-page';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -12,12 +11,10 @@ export default async function ClusterLicencePage({ params }: { params: Promise<{
   const { clusterId } = await params;
   const mayOperate = hasRole(user.role, 'operator');
   return (
-    <QueriesProvider>
-      <LicencePage
-        clusterId={clusterId}
-        mayOperate={mayOperate}
-        licences={mayOperate ? await listLicences(user.access) : []}
-      />
-    </QueriesProvider>
+    <LicencePage
+      clusterId={clusterId}
+      mayOperate={mayOperate}
+      licences={mayOperate ? await listLicences(user.access) : []}
+    />
   );
 }

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { CloseMove } from '@/components/table-backups/move/close-move';
 import { ComparisonPanel } from '@/components/table-backups/move/comparison-panel';
 import { CopySteps } from '@/components/table-backups/move/copy-steps';
@@ -80,8 +79,6 @@ export default async function MovePage({ params }: { params: Promise<{ clusterId
       </Panel>
       {progress ? (
         <>
-          <RefreshOnRun clusterId={id} />
-          <RefreshOnRun clusterId={progress.target.id} />
           <CopySteps clusterId={id} progress={progress} />
           <ComparisonPanel clusterId={id} progress={progress} />
           <RecreatePanel progress={progress} />

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { NodePluginsPanel } from '@/components/operations/plugins/node-plugins';
 import { PastInstalls } from '@/components/operations/plugins/past-installs';
 import { Uploads } from '@/components/operations/plugins/uploads';
@@ -17,18 +16,12 @@ export default async function PluginsPage({ params }: { params: Promise<{ cluste
   const mayOperate = hasRole(user.role, 'operator');
   const mayInstall = can(user.access, 'operator');
   return (
-    <QueriesProvider>
-      <div className="flex flex-col gap-3">
-        <NodePluginsPanel clusterId={clusterId} mayOperate={mayOperate} />
-        {mayOperate ? (
-          <Uploads clusterId={clusterId} files={await listPluginFiles(clusterId)} mayInstall={mayInstall} />
-        ) : null}
-        <PastInstalls
-          clusterId={clusterId}
-          installs={await pastInstalls(clusterId)}
-          mayInstall={mayInstall}
-        />
-      </div>
-    </QueriesProvider>
+    <div className="flex flex-col gap-3">
+      <NodePluginsPanel clusterId={clusterId} mayOperate={mayOperate} />
+      {mayOperate ? (
+        <Uploads clusterId={clusterId} files={await listPluginFiles(clusterId)} mayInstall={mayInstall} />
+      ) : null}
+      <PastInstalls clusterId={clusterId} installs={await pastInstalls(clusterId)} mayInstall={mayInstall} />
+    </div>
   );
 }

@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { ScriptsLocked } from '@/components/change-control/scripts-locked';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { Workspace } from '@/components/workspace/query/workspace';
 import { runsQueries } from '@/lib/core/topology/roles';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -20,7 +19,7 @@ export default async function QueryPage({ params, searchParams }: ClusterPagePro
   const nodes = spec.nodes.filter(runsQueries);
   const isLocked = await areScriptsLocked(id, user);
   return (
-    <QueriesProvider>
+    <>
       <FeatureGate clusterId={id} feature="editor" />
       <AccountGate clusterId={id}>
         {isLocked ? <ScriptsLocked clusterId={id} /> : null}
@@ -32,6 +31,6 @@ export default async function QueryPage({ params, searchParams }: ClusterPagePro
           isLocked={isLocked}
         />
       </AccountGate>
-    </QueriesProvider>
+    </>
   );
 }

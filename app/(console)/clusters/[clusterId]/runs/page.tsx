@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { OpenRequests } from '@/components/change-control/open-requests';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { RunsTable } from '@/components/runs/runs-table';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
@@ -35,7 +34,6 @@ export default async function ClusterRunsPage({ params }: { params: Promise<{ cl
         }
         title={t({ en: 'Runs of this cluster, newest first', zh: '本集群的任务（按时间倒序）' })}
       >
-        <RefreshOnRun clusterId={id} />
         {runs.length === 0 ? (
           <EmptyState title={t({ en: 'No runs yet', zh: '还没有任务' })}>
             {t({

@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { ContainerServices } from '@/components/cluster/container-services';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { CommandsPanel } from '@/components/operations/cluster-actions/commands-panel';
 import { SystemdPanel } from '@/components/operations/cluster-actions/systemd-panel';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -22,15 +21,13 @@ export default async function ServicesPage({ params }: { params: Promise<{ clust
     return <ContainerServices {...props} seconds={seconds} toRestart={toRestart} />;
   }
   return (
-    <QueriesProvider>
-      <div className="flex flex-col gap-4">
-        <SystemdPanel {...props} />
-        <CommandsPanel
-          clusterId={clusterId}
-          mayOperate={props.mayOperate}
-          mayEdit={can(user.access, 'operator')}
-        />
-      </div>
-    </QueriesProvider>
+    <div className="flex flex-col gap-4">
+      <SystemdPanel {...props} />
+      <CommandsPanel
+        clusterId={clusterId}
+        mayOperate={props.mayOperate}
+        mayEdit={can(user.access, 'operator')}
+      />
+    </div>
   );
 }

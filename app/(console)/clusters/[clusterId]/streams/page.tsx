@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { StreamsPage } from '@/components/monitoring/streams/streams-page';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -17,12 +16,6 @@ export default async function Page({ params, searchParams }: Props) {
   const { id } = await clusterOr404((await params).clusterId);
   const { filter = '' } = await searchParams;
   return (
-    <QueriesProvider>
-      <StreamsPage
-        clusterId={id}
-        initialFilter={String(filter)}
-        mayDismiss={hasRole(user.role, 'operator')}
-      />
-    </QueriesProvider>
+    <StreamsPage clusterId={id} initialFilter={String(filter)} mayDismiss={hasRole(user.role, 'operator')} />
   );
 }

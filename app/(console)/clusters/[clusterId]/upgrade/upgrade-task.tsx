@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { ClosedUpgrade } from '@/components/operations/upgrade/closed-upgrade';
 import { UpgradeHistory } from '@/components/operations/upgrade/history';
 import { OpenUpgrade } from '@/components/operations/upgrade/open-upgrade';
@@ -62,7 +61,6 @@ export async function UpgradeTask({ clusterId, user, runId }: Props): Promise<Re
   );
   return (
     <div className="flex flex-col gap-3">
-      <RefreshOnRun clusterId={clusterId} />
       {shown ? (
         <RunSection
           runId={shown}

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { ActivityView } from '@/components/workspace/jobs/activity-view';
 import { WorkloadView } from '@/components/workspace/workload/workload-view';
 import { seesAllScripts } from '@/lib/cluster/records/query-access';
@@ -21,9 +20,7 @@ export default async function WorkPage({ params }: { params: Promise<{ clusterId
       <WorkloadView clusterId={id} isOperator={isOperator} seesScripts={seesScripts} />
       <FeatureGate clusterId={id} feature="work">
         <FeatureGate clusterId={id} feature="endWork" />
-        <QueriesProvider>
-          <ActivityView clusterId={id} mayEnd={mayEnd} mayReadOutput={seesScripts} />
-        </QueriesProvider>
+        <ActivityView clusterId={id} mayEnd={mayEnd} mayReadOutput={seesScripts} />
       </FeatureGate>
     </div>
   );

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { WizardEdits } from '@/components/operations/deploy/wizard-edits';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
@@ -10,10 +9,8 @@ export default async function WizardLayout({ children, params }: ClusterLayoutPr
   const user = await pageUser('operator');
   const { clusterId } = await params;
   return (
-    <QueriesProvider>
-      <WizardEdits userId={user.id} clusterId={clusterId}>
-        {children}
-      </WizardEdits>
-    </QueriesProvider>
+    <WizardEdits userId={user.id} clusterId={clusterId}>
+      {children}
+    </WizardEdits>
   );
 }

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { DrillsTable } from '@/components/table-backups/restore/drills-table';
 import { DrillButton } from '@/components/table-backups/restore/point-buttons';
 import { RehearsalPanel } from '@/components/table-backups/restore/rehearsal-panel';
@@ -50,7 +49,6 @@ export default async function DrillsPage({ params, searchParams }: ClusterPagePr
   return (
     <>
       <Panel title={t({ en: 'Restore drills', zh: '恢复演练' })} actions={actions}>
-        <RefreshOnRun clusterId={clusterId} />
         {drills.length > 0 ? (
           <DrillsTable base={base} drills={drills.slice(0, PAGE_SIZE)} t={t} />
         ) : (

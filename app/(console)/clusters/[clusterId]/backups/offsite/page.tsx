@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { CopiesPanel } from '@/components/table-backups/offsite/copies-panel';
 import { PolicyStates } from '@/components/table-backups/offsite/policy-states';
 import { buttonClass } from '@/components/ui/button';
@@ -30,7 +29,6 @@ export default async function OffsitePage({ params, searchParams }: Props) {
   ]);
   return (
     <>
-      <RefreshOnRun clusterId={id} />
       {states.length > 0 ? <PolicyStates states={states} targets={targets} /> : null}
       <CopiesPanel clusterId={id} view={view} targets={targets} mayOperate={can(access, 'operator', id)}>
         {can(access, 'administrator') ? (

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { FindPoints } from '@/components/table-backups/backup/find-points';
 import { PointsTable } from '@/components/table-backups/backup/points-table';
 import { KeptTables } from '@/components/table-backups/restore/kept-tables';
@@ -35,7 +34,6 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
         actions={find}
         title={t({ en: `Restore points (${points.length})`, zh: `恢复点（${points.length}）` })}
       >
-        <RefreshOnRun clusterId={id} />
         {points.length > 0 ? (
           <PointsTable
             clusterId={id}

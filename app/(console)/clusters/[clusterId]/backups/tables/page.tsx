@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { PoliciesPanel } from '@/components/table-backups/backup/policies-panel';
 import { ProtectionPanel } from '@/components/table-backups/backup/protection-panel';
 import { withRemedies } from '@/lib/core/remedies/remedies';
@@ -17,7 +16,6 @@ export default async function ProtectionPage({ params }: { params: Promise<{ clu
   const view = withRemedies(await protectionView(id));
   return (
     <div className="flex flex-col gap-3">
-      <RefreshOnRun clusterId={id} />
       <FeatureGate clusterId={id} feature="tableBackup" />
       <ProtectionPanel databases={view.databases} checkedAt={view.checkedAt} current={view.current} />
       <PoliciesPanel

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { ReplicasPage } from '@/components/operations/replicas/replicas-page';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -16,9 +15,7 @@ export default async function ReplicasRoute({ params }: ClusterPageProps) {
   return (
     <LayoutGate clusterId={id} requires="replicas">
       <FeatureGate clusterId={id} feature="replicaHealth">
-        <QueriesProvider>
-          <ReplicasPage clusterId={id} mayOperate={hasRole(user.role, 'operator')} />
-        </QueriesProvider>
+        <ReplicasPage clusterId={id} mayOperate={hasRole(user.role, 'operator')} />
       </FeatureGate>
     </LayoutGate>
   );

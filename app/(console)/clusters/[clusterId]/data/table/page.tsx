@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { TableView } from '@/components/workspace/data/table-view';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -18,9 +17,7 @@ export default async function TablePage({ params, searchParams }: ClusterPagePro
   if (!table.success) notFound();
   return (
     <FeatureGate clusterId={id} feature="data">
-      <QueriesProvider>
-        <TableView clusterId={id} table={table.data} mayRead={hasRole(user.role, 'operator')} />
-      </QueriesProvider>
+      <TableView clusterId={id} table={table.data} mayRead={hasRole(user.role, 'operator')} />
     </FeatureGate>
   );
 }

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { QueriesProvider } from '@/components/form/queries-provider';
 import { SupportPage } from '@/components/health/support/support-page';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../../cluster';
@@ -17,9 +16,5 @@ export default async function Page({ params, searchParams }: Props) {
   const { node } = await searchParams;
   const aliases = spec.nodes.map(({ alias }) => alias);
   const chosen = aliases.find((alias) => alias === node);
-  return (
-    <QueriesProvider>
-      <SupportPage key={chosen} clusterId={id} aliases={aliases} node={chosen} />
-    </QueriesProvider>
-  );
+  return <SupportPage key={chosen} clusterId={id} aliases={aliases} node={chosen} />;
 }

@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { RefreshOnRun } from '@/components/monitoring/status/refresh-on-run';
 import { DrillReport } from '@/components/table-backups/restore/drill-report';
 import { PrintButton } from '@/components/table-backups/restore/print-button';
 import { buttonClass } from '@/components/ui/button';
@@ -25,7 +24,6 @@ export default async function DrillPage({
   if (!drill) notFound();
   return (
     <div className="flex max-w-4xl flex-col gap-3">
-      <RefreshOnRun clusterId={clusterId} />
       <div className="flex gap-2">
         <PrintButton />
         {drill.runId ? (

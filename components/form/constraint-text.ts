@@ -1,16 +1,13 @@
 import { enter } from '@/lib/core/input/rule';
-import { EMAIL, numberText, REQUIRED, tooShort, WEB_ADDRESS } from '@/lib/core/input/words';
+import { EMAIL, REQUIRED, tooShort, WEB_ADDRESS } from '@/lib/core/input/words';
 import type { Text } from '@/lib/core/text';
-
-const bound = (attribute: string): number | undefined => (attribute ? Number(attribute) : undefined);
 
 /** Words a constraint of the browser, whose own message is in the browser's language. */
 export function constraintText(control: HTMLInputElement): Text {
-  const { type, validity, min, max, step, minLength, title, placeholder } = control;
+  const { type, validity, minLength, title, placeholder } = control;
   // Deck's own words, already in the user's language. `title` describes a `pattern`.
   const own = validity.customError ? control.validationMessage : control.pattern && title;
   if (own) return { en: own, zh: own };
-  if (type === 'number') return numberText({ min: bound(min), max: bound(max) }, !/any|\./.test(step));
   if (type === 'email') return EMAIL;
   if (type === 'url') return WEB_ADDRESS;
   if (type === 'checkbox') return { en: 'Tick this box to continue.', zh: '请先勾选此项。' };
