@@ -7,7 +7,6 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { type RoleName, roles } from '@/lib/core/roles';
 import { handleConsole } from '@/lib/entry/api/console';
 import { allRequests } from '@/lib/entry/api/requests';
-import { requestAction } from '@/lib/entry/api/server-action';
 import { signOut } from '@/lib/identity/auth/sign-out';
 import { listUsers, updateUser } from '@/lib/identity/auth/update-user';
 import { statusHub } from '@/lib/monitoring/status/hub';
@@ -22,17 +21,11 @@ vi.mock('next/headers', () => ({
   cookies: async () => ({ get: () => undefined }),
 }));
 
-vi.mock('next/cache', () => ({ revalidatePath() {} }));
-
 let actions: Surface['actions'];
-/** Each request as a route, and each that can be one as an action. The routes of all operations come from one function. */
+/** Each request's route. The routes of all operations come from one function. */
 const closed = [...allRequests]
   .filter(([, { operation = 'start' }]) => operation === 'start')
-  .flatMap(([name, { method, upload, download }]) => [
-    `${method} /api/${name}`,
-    ...(upload || download ? [] : [name]),
-  ]);
-const isRoute = (name: string) => name.includes(' ');
+  .map(([name, { method }]) => `${method} /api/${name}`);
 const cookies = new Map<RoleName, string>();
 
 withDatabase();
@@ -54,7 +47,6 @@ async function call(name: string, init: RequestInit = {}): Promise<Response> {
 }
 
 async function codeOf(name: string): Promise<string | undefined> {
-  if (!isRoute(name)) return (await requestAction(name, undefined)).error?.code;
   const answer = await call(name);
   expect(answer.headers.get('cache-control'), name).toContain('no-store');
   if (answer.ok) return void (await answer.body?.cancel());
@@ -62,7 +54,7 @@ async function codeOf(name: string): Promise<string | undefined> {
 }
 
 /**
- * Serves Deck as seen from the network: the request guard in front of the route or action that a request names. The
+ * Serves Deck as seen from the network: the request guard in front of the route that a request names. The
  * returned `ask` sends a request and returns the response's error code.
  */
 async function open() {
@@ -75,7 +67,7 @@ async function open() {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const ask = async (name: string, role: RoleName | undefined, origin: string | undefined) => {
-    const method = isRoute(name) ? name.split(' ')[0] : 'POST';
+    const method = name.split(' ')[0];
     const headers = { ...(role && { cookie: cookies.get(role) }), ...(origin && { origin }) };
     const answer = await fetch(`${url}/${encodeURIComponent(name)}`, { method, headers } as RequestInit);
     return (await answer.json()).error.code as string | undefined;
@@ -83,7 +75,7 @@ async function open() {
   return { url, ask, close: () => server.close() };
 }
 
-test('every protected route and action rejects cross-origin requests and handles empty input without crashing', async () => {
+test('every protected route rejects cross-origin requests and handles empty input without crashing', async () => {
   const { url, ask, close } = await open();
   for (const name of closed) {
     for (const origin of [undefined, url]) {
@@ -113,6 +105,45 @@ test('a body that is not a JSON object gets 400, and an oversized one gets 413 w
     const endless = { body: new ReadableStream({ pull }), duplex: 'half' } as RequestInit;
     expect((await call(name, endless)).status, name).toBe(413);
     expect(sent).toBeLessThan(20);
+  }
+});
+
+test('a tab of another build is refused before anything is done, even if it is signed out', async () => {
+  for (const role of ['administrator', undefined] as const) {
+    as(role);
+    for (const name of closed) {
+      const answer = await call(name, { headers: { 'deck-build': 'older' } });
+      expect.soft((await answer.json()).error.code, name).toBe('DECK-UPDATED');
+    }
+  }
+});
+
+test('a form’s check needs the request’s role, names the wrong fields, and changes nothing', async () => {
+  const check = async (username: string) => {
+    const body = JSON.stringify({ username, password: 'a-long-enough-secret', role: 'viewer' });
+    const asked = new Request('http://deck/api/createUser?check', { method: 'POST', body });
+    return (await handleConsole(asked, { params: Promise.resolve({ name: 'createUser' }) })).json();
+  };
+  as('operator');
+  expect((await check('newcomer')).error.code).toBe('AUTH-FORBIDDEN');
+  as('administrator');
+  expect(Object.keys((await check('')).error.fields)).toEqual(['username']);
+  expect(await check('newcomer')).toBeNull();
+  expect(JSON.stringify(await listUsers())).not.toContain('newcomer');
+});
+
+test('a change tells its own tab which requests it has outdated, and the stream tells the others', async () => {
+  as('operator');
+  const stream = (await call('GET /api/live')).body as ReadableStream<Uint8Array>;
+  const body = JSON.stringify({ reason: 'a test', endsAt: new Date(Date.now() + 3_600_000) });
+  const answer = await call('POST /api/createSilence', { body });
+  expect(JSON.parse(answer.headers.get('deck-changes'))).toMatchObject([
+    { subject: 'alerts', readers: expect.arrayContaining(['listOpenIncidents']) },
+  ]);
+  let text = '';
+  for await (const part of stream.pipeThrough(new TextDecoderStream())) {
+    text += part;
+    if (/event: changes\ndata: .*"subject":"alerts"/.test(text)) break;
   }
 });
 

@@ -161,8 +161,8 @@ test('the maintenance of a hidden host can be neither seen nor changed', async (
   probing.on = false;
   const person = people.find(({ name }) => name === 'cluster-administrator') as Person;
   for (const name of [
-    'action reviewHostMaintenance',
-    'action changeHostMaintenance',
+    'route reviewHostMaintenance',
+    'route changeHostMaintenance',
     'API GET /hosts/{hostId}/maintenance',
   ])
     expect.soft((await ask(name, person, forbidden)).code, name).toBe('NOT-FOUND');
@@ -190,7 +190,7 @@ test('denied changes are audited with their cluster, up to a limit, and denied r
   const denied = () => deniedAttempts(id);
   await ask('route getAccounts', person, permitted);
   await ask('API GET /runs/{runId}', person, forbidden);
-  await ask('action startOperation', person, permitted);
+  await ask('route startOperation', person, permitted);
   await ask('route runScript', person, permitted);
   await ask('API POST /runs/{runId}/cancel', person, forbidden);
   expect(await denied()).toMatchObject([
@@ -198,8 +198,8 @@ test('denied changes are audited with their cluster, up to a limit, and denied r
     { objectName: permitted.name, code: 'AUTH-FORBIDDEN' },
     { objectName: forbidden.name, code: 'NOT-FOUND', request: `POST /api/v1/runs/${forbidden.runId}/cancel` },
   ]);
-  for (let count = 0; count < 10; count++) await ask('action startOperation', person, permitted);
-  await ask('action createUser', person, forbidden);
+  for (let count = 0; count < 10; count++) await ask('route startOperation', person, permitted);
+  await ask('route createUser', person, forbidden);
   expect((await denied()).slice(3).map((entry) => 'skipped' in entry && entry.skipped)).toEqual([
     false,
     false,
@@ -219,7 +219,7 @@ test('a forbidden cluster is indistinguishable from one that does not exist', as
 
 /** Returns the names of the pages, layouts and read routes whose real response mentions the forbidden cluster. */
 async function showingForbidden(person: Person): Promise<string[]> {
-  const reading = closed().flatMap(([name]) => (isRead(name) && !name.startsWith('action ') ? [name] : []));
+  const reading = closed().flatMap(([name]) => (isRead(name) ? [name] : []));
   const { name, clusterId, runId, alertId, hostId } = forbidden;
   const traces = [name, clusterId, runId, alertId, hostId, '127.0.2.'];
   const showing = new Set<string>();

@@ -3,6 +3,7 @@ import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { ToastProvider } from '@/components/ui/toast';
+import { Tooltips } from '@/components/ui/tooltips';
 import { LocaleProvider } from '@/lib/core/i18n/client';
 import { getLocale, getTheme, getZone } from '@/lib/core/i18n/locale';
 import './globals.css';
@@ -31,6 +32,7 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
           <QueriesProvider>
             <ToastProvider>{children}</ToastProvider>
           </QueriesProvider>
+          <Tooltips />
         </LocaleProvider>
       </body>
     </html>

@@ -2,7 +2,7 @@
 import { administrator } from './support/arrange.ts';
 import { fillSignIn, signInByForm } from './support/pages.ts';
 import { changingButtons } from './support/rows.ts';
-import { ACTION_PAGE, act, actionId } from './support/surface.ts';
+import { act } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 
 // app/access.int.test.ts verifies who may call each route and action. This file calls one of each on the built
@@ -51,7 +51,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
     const { method, address } = route;
     for (const [where, how, headers] of [
       [address, method, {}],
-      [ACTION_PAGE, 'POST', { 'next-action': actionId() }],
+      ['/sign-in', 'POST', { 'next-action': 'any' }],
     ] as const) {
       const asked = {
         method: how,

@@ -64,9 +64,9 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
   await test.step('the user can review an operation on their cluster, but not remove the cluster', async () => {
     await limited.goto(cluster);
     await limited.getByText('Actions', { exact: true }).first().click();
-    await expect(limited.getByRole('button', { name: /^Remove/ })).toHaveCount(0);
+    await expect(limited.getByRole('menuitem', { name: /^Remove/ })).toHaveCount(0);
     await limited
-      .getByRole('button', { name: /^Rolling restart/ })
+      .getByRole('menuitem', { name: /^Rolling restart/ })
       .first()
       .click();
     await expect(limited.getByRole('dialog')).toContainText('datanode1');

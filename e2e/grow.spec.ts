@@ -39,7 +39,7 @@ test('a two-server cluster run by a non-root user is spread over three servers a
     expect(await kept()).toBe('');
     await page.goto(setup);
     await otherChanges(page);
-    await expect(page.getByRole('button', { name: 'Grow to 5 controllers' })).toBeVisible();
+    await expect(page.getByRole('menuitem', { name: 'Grow to 5 controllers' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Finalize the move' })).toHaveCount(0);
   });
 

@@ -30,7 +30,7 @@ test('selected nodes are restarted, unsafe operations are blocked with a reason,
   await test.step('a rolling restart of all nodes shows the order and requires confirmation', async () => {
     await page.goto(`/clusters/${clusterId}`);
     await page.getByText('Actions', { exact: true }).click();
-    await page.getByRole('button', { name: 'Rolling restart of all…' }).click();
+    await page.getByRole('menuitem', { name: 'Rolling restart of all…' }).click();
     await expectBriefReview(page, 'a rolling restart');
     const order = await showSteps(dialog(page));
     for (const alias of ['datanode1', 'computenode1', 'agent3', 'controller1'])

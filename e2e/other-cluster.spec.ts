@@ -292,9 +292,7 @@ test('operations on a stopped cluster never affect a running one with the same h
   /** Returns the confirmations that the operation's review requires. */
   const consentTo = async (asked: object) => {
     const answer = await ask(['reviewOperation', asked]);
-    // A long text precedes the result without a line break.
-    const result = JSON.parse(/\d+:(\{"ok".*)$/m.exec(answer)?.[1] ?? '{}');
-    const { findings = [], word } = result.data ?? {};
+    const { findings = [], word } = JSON.parse(answer).data ?? {};
     return { accepted: tokensOf(findings), word };
   };
   /** Starts a run through an action and returns it once it has finished. */

@@ -191,7 +191,7 @@ test('nodes are added to a running cluster, then removed and re-added by reverti
   await test.step('a data node gets another port in place', async () => {
     await page.goto(`/clusters/${id}/config/setup`);
     await page.getByText('Other changes').click();
-    await page.getByRole('button', { name: 'Change ports or addresses…' }).click();
+    await page.getByRole('menuitem', { name: 'Change ports or addresses…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Change ports or addresses' });
     await dialog.getByLabel('Port of datanode1').fill('8801');
     await expect(dialog.getByText(`Port 8801 on ${first} is used by agent1`)).toBeVisible();

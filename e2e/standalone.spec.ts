@@ -179,7 +179,7 @@ exec sum(v) from kept`);
 
   await test.step('the review of a restart warns of the downtime', async () => {
     await page.getByText('Actions', { exact: true }).click();
-    await page.locator('main header').getByRole('button', { name: 'Restart…' }).click();
+    await page.getByRole('menuitem', { name: 'Restart…' }).click();
     await expect(dialog(page).getByText(DOWNTIME)).toBeVisible();
     await expectNoClusterWords(page);
   });

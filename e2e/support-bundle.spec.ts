@@ -26,7 +26,7 @@ test('a restart of a hanging node offers stack traces, which a bundle shows and 
   await onHost(host, `kill -STOP ${pid}`);
   try {
     await page.getByText('Actions', { exact: true }).click();
-    await button('Rolling restart of all…').click();
+    await page.getByRole('menuitem', { name: 'Rolling restart of all…' }).click();
     await dialog.getByRole('link', { name: 'Take a stack trace of datanode1' }).click({ timeout: 60_000 });
     await trace();
     await expect(page.getByText('apt-get install elfutils gdb')).toBeVisible();

@@ -53,7 +53,7 @@ test('wrong-user and unresolvable host name errors are fixed on the take-over pa
   await test.step('a finished Stop all is not reported as a failure', async () => {
     const overview = page.url();
     await page.getByText('Actions', { exact: true }).click();
-    await page.getByRole('button', { name: 'Stop all…' }).click();
+    await page.getByRole('menuitem', { name: 'Stop all…' }).click();
     await dialog.getByLabel('Type “named” to confirm').fill('named');
     await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
     await page.waitForURL('**/runs/*');

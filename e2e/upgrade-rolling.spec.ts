@@ -124,14 +124,12 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
   await dialog.getByLabel('Type “market-data” to confirm').fill('market-data');
   await expect(back).toBeEnabled();
   // While the review fails, the effect of the other choice is unknown.
-  allowConsole(/net::ERR_FAILED \(.*\/upgrade\)$/);
-  await page.route('**/upgrade', (route) =>
-    route.request().method() === 'POST' ? route.abort() : route.fallback(),
-  );
+  allowConsole(/net::ERR_FAILED \(.*\/reviewOperation\)$/);
+  await page.route('**/api/reviewOperation', (route) => route.abort());
   await keeps.uncheck();
   await expect(dialog.getByText('Deck did not respond.')).toBeVisible();
   await expect(back).toBeDisabled();
-  await page.unroute('**/upgrade');
+  await page.unroute('**/api/reviewOperation');
   await keeps.check();
   await dialog.getByLabel('Type “market-data” to confirm').fill('market-data');
   await expect(back).toBeEnabled();

@@ -6,16 +6,16 @@ import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   error: Error & { digest?: string };
-  reset: () => void;
+  retry: () => void;
 }
 
-export default function ConsoleError({ error, reset }: Props) {
+export default function ConsoleError({ error, retry }: Props) {
   const t = useT();
   return (
     <Notice
       kind="error"
       title={t({ en: 'This page could not be shown.', zh: '无法显示此页面。' })}
-      action={<Button onClick={reset}>{t({ en: 'Try again', zh: '重试' })}</Button>}
+      action={<Button onClick={retry}>{t({ en: 'Try again', zh: '重试' })}</Button>}
     >
       {/* Only the server's errors have a digest and a log entry. */}
       {error.digest && (

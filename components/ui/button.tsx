@@ -1,4 +1,4 @@
-import type { ButtonHTMLAttributes } from 'react';
+import type { ComponentProps } from 'react';
 import { cx } from './cx';
 import { Spinner } from './spinner';
 
@@ -23,11 +23,11 @@ export function buttonClass(kind: ButtonKind = 'plain', small = false): string {
   );
 }
 
-interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'> {
+interface Props extends Omit<ComponentProps<'button'>, 'disabled'> {
   kind?: ButtonKind;
   small?: boolean;
   busy?: boolean;
-  /** Why the button is disabled; it cannot be disabled without a reason. Shown on hover, and as text in a dialog's footer. */
+  /** Why the button is disabled; it cannot be disabled without a reason. Shown as a tooltip, and as text in a dialog's footer. */
   blocked?: string | false | undefined;
 }
 

@@ -5,10 +5,9 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Remedy, Text } from '@/lib/core/text';
 import { onUnavailable, unavailableReason } from '@/lib/core/unavailable';
 import { AtFields } from './at-fields';
-import { Button } from './button';
 import { CodeLink } from './code-link';
 import type { Outdated } from './conflict';
-import { lazily } from './lazily';
+import { lazily, ReloadButton } from './lazily';
 import { Notice } from './notice';
 
 const Conflict = lazily(async () => ({ default: (await import('./conflict')).Conflict }));
@@ -66,9 +65,12 @@ function Evidence({ seen }: { seen: string }): ReactNode {
 
 function Whole({ error, kind }: { error: ShownError; kind: Kind }): ReactNode {
   const t = useT();
-  const reload = <Button onClick={() => location.reload()}>{t({ en: 'Reload', zh: '刷新页面' })}</Button>;
   return (
-    <Notice kind={kind} title={t(error.text)} action={error.code === 'DECK-UPDATED' ? reload : undefined}>
+    <Notice
+      kind={kind}
+      title={t(error.text)}
+      action={error.code === 'DECK-UPDATED' ? <ReloadButton /> : undefined}
+    >
       {error.seen ? <Evidence seen={error.seen} /> : null}
       {error.remedy ? <p className="mt-1">{t(error.remedy)}</p> : null}
       {error.conflict ? <Conflict {...error.conflict} retry={error.retry} /> : null}

@@ -1,49 +1,46 @@
 'use client';
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { buttonClass } from './button';
-import { cx } from './cx';
+import { type ComponentProps, type ReactNode, useId, useRef, useState } from 'react';
+import { Button } from './button';
+import { lazily } from './lazily';
 
-interface Props {
+const MenuPopup = lazily(() => import('./menu-popup'));
+
+interface Props extends Pick<ComponentProps<typeof Button>, 'small' | 'className' | 'aria-label'> {
   label: ReactNode;
-  /** The items are actions, so the menu closes when one is chosen. */
+  /** Each child is a button or a link, and the menu closes when one is chosen. Otherwise they form a panel. */
   ofActions?: boolean;
   children: ReactNode;
 }
 
-/** A button that opens a small panel below it; Escape and a click elsewhere close it. */
-export function Menu({ label, ofActions = false, children }: Props) {
-  const ref = useRef<HTMLDetailsElement>(null);
-  const [open, setOpen] = useState(false);
-  useEffect(() => {
-    const close = (event: Event) => {
-      const menu = ref.current;
-      if (!menu?.open) return;
-      const isEscape = event instanceof KeyboardEvent && event.key === 'Escape';
-      if (isEscape) menu.querySelector('summary')?.focus();
-      const inside = menu.contains(event.target as Node);
-      const chosen =
-        event.type === 'click' && ofActions && inside && !menu.firstChild?.contains(event.target as Node);
-      if (isEscape || chosen || (event.type === 'pointerdown' && !inside)) menu.open = false;
-    };
-    const events = ['pointerdown', 'click', 'keydown'];
-    for (const name of events) document.addEventListener(name, close);
-    return () => {
-      for (const name of events) document.removeEventListener(name, close);
-    };
-  }, [ofActions]);
+/** A button that opens a menu or a small panel. The library that places it loads on first use. */
+export function Menu({ label, ofActions = false, small = !ofActions, children, ...rest }: Props): ReactNode {
+  const id = useId();
+  const button = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
   return (
-    <details ref={ref} onToggle={() => setOpen(ref.current?.open ?? false)} className="relative">
-      <summary className={`${buttonClass('plain', !ofActions)} list-none`}>{label}</summary>
-      <div
-        className={cx(
-          'absolute right-0 z-30 mt-1 max-h-[50vh] overflow-y-auto rounded border border-line-strong bg-panel p-2',
-          'max-md:fixed max-md:inset-x-2 max-md:bottom-2 max-md:w-auto max-md:shadow-2xl',
-          ofActions ? 'flex w-max flex-col *:w-full *:justify-start *:border-transparent' : 'w-80',
-        )}
+    <div className="relative">
+      <Button
+        {...rest}
+        id={id}
+        ref={button}
+        small={small}
+        aria-haspopup={ofActions ? 'menu' : 'dialog'}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+        onKeyDown={(event) => {
+          if (event.key !== 'ArrowDown') return;
+          event.preventDefault();
+          setOpen(true);
+        }}
       >
-        {open ? children : null}
-      </div>
-    </details>
+        {label}
+      </Button>
+      {isOpen ? (
+        <MenuPopup button={button} labelId={id} ofActions={ofActions} onClose={() => setOpen(false)}>
+          {children}
+        </MenuPopup>
+      ) : null}
+    </div>
   );
 }

@@ -26,18 +26,14 @@ export async function takenOver(page: Page, made: HandMade): Promise<string> {
 
 /** Opens the menu of Scaling that holds the migrations. */
 export async function otherChanges(page: Page): Promise<void> {
-  const summary = page.locator('summary', { hasText: 'Other changes' });
-  // A menu that is opened before the page's scripts have loaded stays empty, so it is closed and opened again.
-  await expect(async () => {
-    await summary.click();
-    await expect(page.getByRole('button', { name: 'Restore replicas…' })).toBeVisible({ timeout: 2000 });
-  }).toPass();
+  await page.getByRole('button', { name: 'Other changes' }).click();
+  await expect(page.getByRole('menuitem', { name: 'Restore replicas…' })).toBeVisible();
 }
 
 /** Fills the editor with a migration's button, and opens the review. */
 export async function choose(page: Page, button: string, hosts: string[], replaced?: string): Promise<void> {
   await otherChanges(page);
-  await page.getByRole('button', { name: button }).click();
+  await page.getByRole('menuitem', { name: button }).click();
   const dialog = page.getByRole('dialog');
   if (replaced) await dialog.getByLabel('Server to replace').selectOption(replaced);
   for (const host of hosts) await dialog.getByRole('checkbox', { name: host }).check();
@@ -59,8 +55,9 @@ export async function accept(page: Page, verb = 'Apply this change'): Promise<vo
 /** Runs one of the operations of Scaling that change no nodes. */
 export async function upkeep(page: Page, setup: string, verb: string): Promise<void> {
   await page.goto(setup);
-  if (verb === 'Restore replicas') await otherChanges(page);
-  await page.getByRole('button', { name: `${verb}…` }).click();
+  const isInMenu = verb === 'Restore replicas';
+  if (isInMenu) await otherChanges(page);
+  await page.getByRole(isInMenu ? 'menuitem' : 'button', { name: `${verb}…` }).click();
   await accept(page, verb);
   await runEnds(page);
 }

@@ -4,7 +4,7 @@ import { base, either, visit } from './studio.mjs';
 export async function takeOver({ page, button, both }, clusterId) {
   await visit(page, `${base}/clusters/${clusterId}`);
   await page.getByText('Actions', { exact: true }).click();
-  await button('Remove from Deck…').click();
+  await page.getByRole('menuitem', { name: 'Remove from Deck…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('market-data');
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();

@@ -5,7 +5,7 @@ export async function topology({ page, button, both }, clusterId) {
   const setup = `${base}/clusters/${clusterId}/config/setup`;
   await visit(page, setup);
   await page.getByText('Other changes').click();
-  await button('Retire a server…').click();
+  await page.getByRole('menuitem', { name: 'Retire a server…' }).click();
   await page.getByLabel('Server to replace').selectOption(hosts.at(-1));
   await page.getByRole('checkbox', { name: spare }).check();
   await button('Add to pending changes').click();

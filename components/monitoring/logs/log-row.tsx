@@ -75,7 +75,7 @@ export function LogRow({ entry, id, named, current, marked, whole, highlight, ex
     <div
       id={id}
       className={cx(
-        'group relative flex gap-2 border-l-2 px-2 font-mono text-xs leading-5',
+        'group relative flex gap-x-2 border-l-2 px-2 font-mono text-xs leading-5 max-md:flex-wrap max-md:pb-1',
         current ? 'border-accent bg-raised' : marked ? 'border-attention' : 'border-transparent',
       )}
     >
@@ -88,8 +88,8 @@ export function LogRow({ entry, id, named, current, marked, whole, highlight, ex
           {entry.alias}
         </span>
       ) : null}
-      <div className="min-w-0 flex-1">
-        <p className="whitespace-pre-wrap break-all">
+      <div className="min-w-0 flex-1 max-md:basis-full">
+        <p className="whitespace-pre-wrap break-all max-md:wrap-anywhere max-md:break-normal">
           <Highlighted text={short} find={highlight} />
           {more > 0 ? '… ' : null}
           {more > 0 ? (

@@ -3,6 +3,7 @@
 import { CaseSensitive, RefreshCw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { DateField } from '@/components/form/date-field';
+import { useFields } from '@/components/form/use-fields';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
@@ -44,7 +45,7 @@ export function LogToolbar({ clusterId, userRole, nodes, query, busy, onChange, 
     <div className="flex flex-col gap-2 border-line border-b p-3">
       <div className="flex flex-wrap items-center gap-2">
         <NodePicker nodes={nodes} chosen={query.nodes} onChoose={(chosen) => onChange({ nodes: chosen })} />
-        <div className="w-44">
+        <div className="w-44 max-md:grow">
           <select
             className={controlClass}
             aria-label={t({ en: 'File', zh: '文件' })}
@@ -54,7 +55,7 @@ export function LogToolbar({ clusterId, userRole, nodes, query, busy, onChange, 
             <WordOptions words={kindWords} of={kinds} />
           </select>
         </div>
-        <div className="w-48">
+        <div className="w-48 max-md:w-56 max-md:grow">
           <select
             className={controlClass}
             aria-label={t({ en: 'Source', zh: '读取方式' })}
@@ -138,8 +139,8 @@ function TextSearch({ query, onChange }: Part) {
   const [text, setText] = useState(query.text);
   useEffect(() => setText(query.text), [query.text]);
   return (
-    <Form className="flex items-center gap-1" onSubmit={() => onChange({ text })}>
-      <div className="w-44">
+    <Form className="flex items-center gap-1 max-md:w-full" onSubmit={() => onChange({ text })}>
+      <div className="w-44 max-md:grow">
         <input
           type="search"
           maxLength={500}
@@ -183,17 +184,16 @@ const onNodeClock = { en: 'Time on the node’s clock', zh: '时间（以节点�
 
 function TimeJump({ query, onChange }: Part) {
   const t = useT();
-  const [at, setAt] = useState(query.at);
-  useEffect(
-    () => setAt(/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d/.test(query.at) ? query.at.slice(0, 19) : ''),
-    [query.at],
-  );
+  const given = { at: /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d/.test(query.at) ? query.at.slice(0, 19) : '' };
+  const form = useFields(given);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the field follows the address
+  useEffect(() => form.reset(), [query.at]);
+  const { at } = form.values;
   return (
     <Form
-      className="flex items-start gap-1"
-      onSubmit={() => {
-        if (at) onChange({ at, follow: false });
-      }}
+      form={form}
+      className="flex flex-wrap items-start gap-1"
+      onSubmit={() => onChange({ at, follow: false })}
     >
       {backBy.map(({ minutes, text }) => (
         <Button
@@ -208,11 +208,10 @@ function TimeJump({ query, onChange }: Part) {
       ))}
       <DateField
         kind="moment"
-        className="w-52 gap-0!"
+        className="w-52 gap-0! max-md:w-64 max-md:grow"
         label={<span className="sr-only">{t(onNodeClock)}</span>}
         title={t(onNodeClock)}
-        value={at}
-        onChange={setAt}
+        {...form.field('at')}
       />
       <Button type="submit" blocked={!at && t({ en: 'Enter a time first.', zh: '请先输入时间。' })}>
         {t({ en: 'Go to time', zh: '跳转' })}

@@ -13,6 +13,7 @@ import { mergeLoaded } from '@/lib/monitoring/logs/merge';
 import type { LogNode } from '@/lib/monitoring/logs/types';
 import type { KnownStop } from '@/lib/monitoring/outages/types';
 import { LogList } from './log-list';
+import { LogOutages } from './log-outages';
 import { type LogQuery, maxNodes, readQuery, writeQuery } from './log-query';
 import { LogSources } from './log-sources';
 import type { NodeLog, ShownEntry } from './log-state';
@@ -74,6 +75,7 @@ export function LogsView({ clusterId, userRole, nodes, stops }: Props) {
           <ErrorNotice error={logs.failed} />
         </div>
       ) : null}
+      <LogOutages clusterId={clusterId} aliases={query.nodes} />
       <LogSources logs={logs.logs} />
       {logs.logs.map(({ alias, note }) =>
         note ? (

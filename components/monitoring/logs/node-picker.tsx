@@ -1,10 +1,10 @@
 'use client';
 
 import { ChevronDown } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import { Button, buttonClass } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
+import { useState } from 'react';
+import { Button } from '@/components/ui/button';
 import { controlClass } from '@/components/ui/field';
+import { Menu } from '@/components/ui/menu';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
@@ -23,25 +23,6 @@ const roles = Object.keys(roleWords) as LogNode['role'][];
 /** A button that shows the selected nodes and opens the node list. */
 export function NodePicker({ nodes, chosen, onChoose }: Props) {
   const t = useT();
-  const [open, setOpen] = useState(false);
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    if (!open) return;
-    const outside = (event: Event) => {
-      if (!box.current?.contains(event.target as Node)) setOpen(false);
-    };
-    const byEscape = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      setOpen(false);
-      box.current?.querySelector('button')?.focus();
-    };
-    document.addEventListener('pointerdown', outside);
-    document.addEventListener('keydown', byEscape);
-    return () => {
-      document.removeEventListener('pointerdown', outside);
-      document.removeEventListener('keydown', byEscape);
-    };
-  }, [open]);
   const label =
     chosen.length === 0
       ? t({ en: 'Choose nodes', zh: '选择节点' })
@@ -49,19 +30,19 @@ export function NodePicker({ nodes, chosen, onChoose }: Props) {
         ? chosen.join(', ')
         : t({ en: counted(chosen.length, 'node'), zh: `${chosen.length} 个节点` });
   return (
-    <div ref={box} className="relative">
-      <button
-        type="button"
-        className={cx(buttonClass(), 'max-w-80')}
-        aria-expanded={open}
-        aria-label={t({ en: `Nodes: ${label}`, zh: `节点：${label}` })}
-        onClick={() => setOpen(!open)}
-      >
-        <span className="truncate font-mono text-sm">{label}</span>
-        <ChevronDown aria-hidden className="size-4 shrink-0" />
-      </button>
-      {open ? <Choice nodes={nodes} chosen={chosen} onChoose={onChoose} /> : null}
-    </div>
+    <Menu
+      small={false}
+      className="max-w-80"
+      aria-label={t({ en: `Nodes: ${label}`, zh: `节点：${label}` })}
+      label={
+        <>
+          <span className="truncate font-mono text-sm">{label}</span>
+          <ChevronDown aria-hidden className="size-4 shrink-0" />
+        </>
+      }
+    >
+      <Choice nodes={nodes} chosen={chosen} onChoose={onChoose} />
+    </Menu>
   );
 }
 
@@ -74,7 +55,7 @@ function Choice({ nodes, chosen, onChoose }: Props) {
   );
   const present = roles.filter((each) => nodes.some((node) => node.role === each));
   return (
-    <fieldset className="absolute top-full left-0 z-20 mt-1 flex w-[26rem] flex-col gap-2 rounded border border-line-strong bg-panel p-3 shadow-lg">
+    <fieldset className="flex flex-col gap-2">
       <legend className="sr-only">{t({ en: 'Nodes', zh: '节点' })}</legend>
       <input
         className={controlClass}

@@ -2,7 +2,6 @@ import { handleConsole } from '@/lib/entry/api/console';
 import { handleApi } from '@/lib/entry/api/handle';
 import { type AnyRequest, paramsIn, takesQuery } from '@/lib/entry/api/request';
 import { allRequests, apiRoutes } from '@/lib/entry/api/requests';
-import { requestAction } from '@/lib/entry/api/server-action';
 import { probed } from './probe';
 import { type Rule, ruleOf } from './rules';
 import type { Answer } from './surface';
@@ -11,7 +10,7 @@ type Input = Record<string, unknown>;
 
 /** One way to make one request. */
 export interface Entry {
-  /** Such as `action updateUser`, `route listHosts` and `API GET /runs/{runId}`. */
+  /** Such as `route listHosts` and `API GET /runs/{runId}`. */
   name: string;
   id: string;
   request: AnyRequest;
@@ -44,24 +43,16 @@ const withParams = (path: string | undefined, input: Input): Input => ({
   ...input,
 });
 
-function consoleEntries(id: string, request: AnyRequest): Entry[] {
+function consoleEntry([id, request]: [string, AnyRequest]): Entry {
   const probe = probed(request);
-  const common = { id, request, rule: ruleOf(request) };
   const handle = (http: Request) => handleConsole(http, { params: Promise.resolve({ name: id }) });
-  const route: Entry = {
-    ...common,
+  return {
     name: `route ${id}`,
+    id,
+    request,
+    rule: ruleOf(request),
     call: (input) => probe(() => answerOf(`/api/${id}`, request, withParams(request.path, input), handle)),
   };
-  const action: Entry = {
-    ...common,
-    name: `action ${id}`,
-    async call(input) {
-      const result = await probe(() => requestAction(id, withParams(request.path, input)));
-      return { code: result.ok ? undefined : result.error.code, text: JSON.stringify(result) };
-    },
-  };
-  return request.upload || request.download ? [route] : [route, action];
 }
 
 /** Every request through each way in. The API takes only the fields of a path from `input`, and those under `rest`. */
@@ -82,5 +73,5 @@ export function allEntries(): Entry[] {
       },
     };
   });
-  return [...api, ...[...allRequests].flatMap(([id, request]) => consoleEntries(id, request))];
+  return [...api, ...[...allRequests].map(consoleEntry)];
 }
