@@ -55,7 +55,10 @@ test('deployment errors are reported in both languages, and the deployment conti
       .check();
     await expect(page.getByText('V-RES-06').first()).toBeVisible();
     await page.getByRole('link', { name: 'Next step' }).click();
-    await page.waitForURL('**/start');
+    await expect(page.getByText('Fix the errors in this step first.').first()).toBeVisible();
+    await page.getByRole('button', { name: 'Save configuration' }).click();
+    await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
+    await page.goto(`/clusters/new/${clusterId}/start`);
     await expect(page.getByText('V-RES-06').first()).toBeVisible();
     await expect(page.getByRole('button', { name: 'Deploy and start' })).toBeDisabled();
     await uploadLicence(page, clusterId, 'enterprise');

@@ -1,8 +1,8 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -24,29 +24,15 @@ interface Props {
 /** The account with which Deck signs in to the cluster's own nodes. */
 export function AccountPanel({ cluster, mayConfirm, actions, note }: Props) {
   const t = useT();
-  const router = useRouter();
-  const [user, setUser] = useState(cluster.consoleUser);
-  const [password, setPassword] = useState('');
-  const saving = useAction('updateDraft', {
+  const form = useRequestForm('updateDraft', {
+    values: { consoleUser: cluster.consoleUser, consolePassword: '' },
+    input: (account) => ({ ...account, clusterId: cluster.id, revision: cluster.revision }),
     success: { en: 'Account saved.', zh: '账户已保存。' },
-    done: () => {
-      setPassword('');
-      router.refresh();
-    },
+    done: (): void => form.set({ consolePassword: '' }),
   });
   return (
     <Panel title={t({ en: 'Account that Deck uses', zh: 'Deck 使用的账户' })} actions={actions}>
-      <Form
-        className="flex flex-wrap items-end gap-3 p-4"
-        onSubmit={() =>
-          saving.run({
-            clusterId: cluster.id,
-            revision: cluster.revision,
-            consoleUser: user,
-            consolePassword: password,
-          })
-        }
-      >
+      <Form form={form} className="flex flex-wrap items-start gap-3 p-4">
         <p className="w-full text-muted">
           {cluster.deployed
             ? t({
@@ -65,33 +51,25 @@ export function AccountPanel({ cluster, mayConfirm, actions, note }: Props) {
           </div>
         ) : null}
         <TextField
-          field="user"
+          {...form.field('consoleUser')}
           className="w-48"
-          label={t({ en: 'User', zh: '用户' })}
+          label={{ en: 'User', zh: '用户' }}
           required
-          value={user}
-          onChange={(e) => setUser(e.target.value)}
           autoComplete="off"
         />
         <TextField
-          field="password"
+          {...form.field('consolePassword')}
           className="w-56"
-          label={t({ en: 'Password', zh: '密码' })}
+          label={{ en: 'Password', zh: '密码' }}
           type="password"
           required
           placeholder={cluster.hasConsolePassword ? '••••••' : ''}
-          value={password}
-          onChange={(e) => setPassword(e.target.value)}
           autoComplete="new-password"
         />
-        <Button
-          type="submit"
-          busy={saving.busy}
-          blocked={password === '' && t({ en: 'Enter the password first.', zh: '请先输入密码。' })}
-        >
+        <Button type="submit" className="mt-6" busy={form.busy}>
           {t({ en: 'Save account', zh: '保存账户' })}
         </Button>
-        <ErrorNotice error={saving.error} />
+        <ErrorNotice error={form.error} />
       </Form>
     </Panel>
   );
@@ -100,11 +78,9 @@ export function AccountPanel({ cluster, mayConfirm, actions, note }: Props) {
 /** Shown when nodes have addresses that are not confirmed for the stored password. */
 function Unconfirmed({ cluster, mayConfirm }: Pick<Props, 'cluster' | 'mayConfirm'>) {
   const t = useT();
-  const router = useRouter();
   const { id: clusterId, consoleUser, unconfirmed: addresses } = cluster;
   const confirming = useAction('confirmAccountAddresses', {
     success: { en: 'Addresses confirmed.', zh: '地址已确认。' },
-    done: () => router.refresh(),
   });
   return (
     <Notice

@@ -1,12 +1,10 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
-import { useDeferredValue, useMemo } from 'react';
-import { post } from '@/components/form/requests';
-import { useAction } from '@/components/form/use-action';
+import { useMemo } from 'react';
+import { useCheck } from '@/components/form/use-request';
+import { useSettled } from '@/components/form/use-settled';
 import { LayoutPicture } from '@/components/monitoring/picture/layout-picture';
 import { Badge } from '@/components/ui/badge';
-import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { lazily } from '@/components/ui/lazily';
@@ -16,12 +14,12 @@ import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { mergeFindings } from '@/lib/core/merge-findings';
 import { counted } from '@/lib/core/text';
-import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { specProblems } from '@/lib/core/topology/check';
 import type { DraftCheck } from '@/lib/operations/deploy/check-draft';
 import type { Stored } from '@/lib/operations/deploy/wizard-edits';
 import { SettingsEditor } from './settings-editor';
-import { alreadyDeployed, whyNotSave } from './why-not-save';
-import { useDraftPart, useSaveOnNext } from './wizard-edits';
+import { alreadyDeployed, SaveButtons, useStepSave } from './step-save';
+import { useDraftPart } from './wizard-edits';
 
 // Loaded on demand, to keep the page within its size limit.
 const AdviceList = lazily(async () => ({ default: (await import('./advice-list')).AdviceList }));
@@ -37,11 +35,15 @@ interface Props {
   initialCheck: DraftCheck;
 }
 
-async function check(clusterId: string, spec: ClusterSpec, signal: AbortSignal): Promise<DraftCheck> {
-  // Debounce, so that typing does not send a request per keystroke.
-  await new Promise((resolve) => setTimeout(resolve, 250));
-  return post('lintDraft', { clusterId, spec }, signal);
-}
+/** The paths of the fields under “Edit nodes and ports”, which show their own errors. */
+const AT_FIELD = /^(nodes\.\d+\.(alias|port)|hosts\.\d+\.publicName)$/;
+const wrongFields = {
+  path: '',
+  text: {
+    en: 'Correct the marked fields under “Edit nodes and ports”.',
+    zh: '请修正“编辑节点和端口”中标出的字段。',
+  },
+};
 
 export function ConfigurationEditor({ cluster, initialCheck }: Props) {
   const t = useT();
@@ -51,24 +53,24 @@ export function ConfigurationEditor({ cluster, initialCheck }: Props) {
   );
   const draft = useDraftPart('configuration', stored);
   const { value: spec, change, isUnsaved } = draft;
-  const typed = useDeferredValue(spec);
-  const saving = useAction('updateDraft', {
-    done: (revision): void => {
-      draft.saved(spec, revision);
-      leaving.done();
-    },
-    failed: (): void => leaving.failed(),
-  });
-  const { data, isFetching, isError } = useQuery({
-    queryKey: ['draft-check', cluster.id, cluster.packageId, cluster.licenceId, typed],
-    queryFn: ({ signal }) => check(cluster.id, typed, signal),
+  const problems = useMemo(() => specProblems(spec), [spec]);
+  const isMistyped = problems.some(({ path }) => AT_FIELD.test(path));
+  const isStored = spec === cluster.spec;
+  const settled = useSettled({ clusterId: cluster.id, spec });
+  const checked = useCheck('lintDraft', isStored || isMistyped ? undefined : settled, {
     placeholderData: (previous) => previous ?? initialCheck,
-    staleTime: 60_000,
+    // Nothing here is ticked, so it may follow a change of the licence or the package.
+    meta: {},
   });
-  const shown = data ?? initialCheck;
-  const why = whyNotSave(cluster, { ...draft, isUnsaved }, shown.problems.length > 0);
-  const submit = () => saving.run({ clusterId: cluster.id, revision: draft.revision, spec });
-  const leaving = useSaveOnNext(why ? undefined : () => saving.busy || submit());
+  const shown = (!isStored && checked.data) || initialCheck;
+  const busy = !isStored && !isMistyped && (checked.isPlaceholderData || checked.isFetching);
+  const saving = useStepSave({
+    cluster,
+    draft,
+    inputOf: (edited) => ({ spec: edited }),
+    isInvalid: problems.length > 0,
+    hasErrors: !busy && !checked.isError && shown.findings.some(({ severity }) => severity === 'error'),
+  });
   const moveToFreePorts = async (): Promise<void> => {
     const { withoutClashes } = await import('@/lib/core/topology/claims');
     change({ ...spec, nodes: withoutClashes(spec.nodes, shown.claims) });
@@ -88,7 +90,7 @@ export function ConfigurationEditor({ cluster, initialCheck }: Props) {
               {t({ en: 'Edit nodes and ports', zh: '编辑节点和端口' })}
             </summary>
             <fieldset {...locked} className="min-w-0">
-              <TopologyEditor spec={spec} claims={shown.claims} onChange={change} />
+              <TopologyEditor spec={spec} claims={shown.claims} problems={problems} onChange={change} />
             </fieldset>
           </details>
         </Panel>
@@ -100,21 +102,18 @@ export function ConfigurationEditor({ cluster, initialCheck }: Props) {
         aria-label={t({ en: 'Checks', zh: '检查' })}
       >
         <ErrorNotice error={saving.error} />
-        <div className="flex flex-wrap gap-2">
-          <Button busy={saving.busy} blocked={why && t(why)} onClick={submit}>
-            {isUnsaved ? t({ en: 'Save configuration', zh: '保存配置' }) : t({ en: 'Saved', zh: '已保存' })}
-          </Button>
-          {isUnsaved ? (
-            <Button kind="quiet" onClick={draft.discard}>
-              {t({ en: 'Discard changes', zh: '放弃修改' })}
-            </Button>
-          ) : null}
-        </div>
+        <SaveButtons
+          saving={saving}
+          verb={isUnsaved && { en: 'Save configuration', zh: '保存配置' }}
+          discard={isUnsaved && draft.discard}
+        />
         {cluster.deployed ? null : <AdviceList advice={shown.advice} spec={spec} onChange={change} />}
         <Findings
-          check={shown}
-          busy={isFetching}
-          failed={isError}
+          check={
+            isMistyped ? { findings: [], problems: [wrongFields] } : { findings: shown.findings, problems }
+          }
+          busy={busy}
+          failed={checked.isError}
           {...(!cluster.deployed && { moveToFreePorts })}
         />
       </aside>
@@ -123,7 +122,7 @@ export function ConfigurationEditor({ cluster, initialCheck }: Props) {
 }
 
 interface FindingsProps {
-  check: DraftCheck;
+  check: Pick<DraftCheck, 'findings' | 'problems'>;
   busy: boolean;
   failed: boolean;
   moveToFreePorts?: () => void;

@@ -1,7 +1,8 @@
 'use client';
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { addressOf } from '@/components/form/requests';
+import { useFields } from '@/components/form/use-fields';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { buttonClass } from '@/components/ui/button';
 import type { Dialog } from '@/components/ui/dialog';
@@ -13,7 +14,6 @@ import {
 } from '@/lib/cluster/records/password';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { DeployOptions } from '@/lib/operations/deploy/options/schema';
 import type { InputOf } from '@/lib/registry/kinds';
 import { DeployOptionFields } from './deploy-options';
 import { PasswordField } from './password-field';
@@ -31,23 +31,28 @@ export default function DeployReview({ clusterId, until, rules, verb, frame, onC
   const t = useT();
   const { earlier, keep, submitted } = useStartChoices();
   const rulesKey = JSON.stringify(rules);
-  const [password, setPassword] = useState(
-    () =>
-      (rules && earlier.rulesKey === rulesKey && earlier.password) || {
-        value: madePassword(rules ?? passwordRules()),
-        isSaved: false,
-      },
-  );
-  const [options, setOptions] = useState<DeployOptions | undefined>(rules && earlier.options);
+  const form = useFields({
+    password: (rules && earlier.rulesKey === rulesKey && earlier.password) || {
+      value: madePassword(rules ?? passwordRules()),
+      isSaved: false,
+    },
+    options: rules && earlier.options,
+    note: rules && earlier.note,
+  });
+  const { options, note } = form.values;
+  const choices = rules && JSON.stringify({ rulesKey, ...form.values });
   useEffect(() => {
-    if (rulesKey) keep({ rulesKey, password, options });
-  }, [keep, rulesKey, password, options]);
+    if (choices) keep(JSON.parse(choices));
+  }, [keep, choices]);
   const declined = options && Object.keys(options).join();
   return (
     <OperationDialog
       kind="deploy"
       input={{ clusterId, until, proposed: true, options }}
-      aside={(shown) => (shown?.password === 'random' ? { password: password.value } : {})}
+      fields={form}
+      aside={(shown) => (shown?.password === 'random' ? { password: form.checked().password.value } : {})}
+      note={note}
+      onNote={(typed) => form.set({ note: typed })}
       title={t(verb)}
       verb={verb}
       {...(frame && { frame })}
@@ -65,10 +70,14 @@ export default function DeployReview({ clusterId, until, rules, verb, frame, onC
     >
       {({ password: source, options: states }) => (
         <div className="flex flex-col gap-3 empty:hidden">
-          {source === 'random' ? (
-            <PasswordField user={FIRST_ACCOUNT.user} password={password} onChange={setPassword} />
+          {source === 'random' ? <PasswordField user={FIRST_ACCOUNT.user} form={form} /> : null}
+          {states ? (
+            <DeployOptionFields
+              states={states}
+              value={options}
+              onChange={(chosen) => form.set({ options: chosen })}
+            />
           ) : null}
-          {states ? <DeployOptionFields states={states} value={options} onChange={setOptions} /> : null}
         </div>
       )}
     </OperationDialog>

@@ -1,16 +1,15 @@
 'use client';
 
 import { dequal } from 'dequal/lite';
-import { useMemo, useRef, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { useMemo, useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
 import { useCorrections } from '@/components/inventory/hosts/use-corrections';
-import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { TextField } from '@/components/ui/field';
+import { FieldError, TextField } from '@/components/ui/field';
 import { Fold } from '@/components/ui/fold';
-import { Form } from '@/components/ui/form';
+import { Form, PlaceContext } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
@@ -21,8 +20,8 @@ import type { PackageRow } from '@/lib/inventory/packages/schemas';
 import { type DownloadChoice, type Stored, withProposed } from '@/lib/operations/deploy/wizard-edits';
 import { type ForPackages, PackagePanel } from './package-panel';
 import { StaleDraftNotice } from './stale-draft-notice';
-import { whyNotSave } from './why-not-save';
-import { useDraftPart, useSaveOnNext } from './wizard-edits';
+import { SaveButtons, useStepSave } from './step-save';
+import { useDraftPart } from './wizard-edits';
 
 interface Props extends ForPackages {
   cluster: ClusterView;
@@ -31,7 +30,16 @@ interface Props extends ForPackages {
   credentials: CredentialChoice[];
 }
 
-const dirPattern = /^(\/[A-Za-z0-9._-]+)+$/;
+const dirPattern = /^(\/[A-Za-z0-9._-]+)+\/?$/;
+const dirRule = {
+  en: 'Use an absolute path with only letters, digits, dots, dashes and underscores. DolphinDB does not start if the path has spaces or non-ASCII characters.',
+  zh: '须为绝对路径，仅含字母、数字、点、短横线和下划线：含空格或中文字符会导致 DolphinDB 无法启动。',
+};
+
+const withoutSlash = (choice: DownloadChoice): DownloadChoice => ({
+  ...choice,
+  installDir: choice.installDir.replace(/\/$/, ''),
+});
 
 /** The draft's first step as stored and as edited in this tab. */
 function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
@@ -58,6 +66,10 @@ function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
     ...draft,
     value,
     change,
+    saved(sent: DownloadChoice, revision: number) {
+      draft.saved(withoutSlash(sent), revision);
+      draft.alter(withoutSlash);
+    },
     inContainers: packages.find(({ id }) => id === value.packageId)?.image ?? wantsContainers,
     runIn(containers: boolean) {
       setWantsContainers(containers);
@@ -75,27 +87,25 @@ export function DownloadForm({ cluster, packages, hosts, credentials, ...forPack
   const { change, inContainers } = draft;
   const { packageId, installDir, hostIds } = draft.value;
   const corrections = useCorrections({ credentials, draftId: cluster.id });
-  const sent = useRef(draft.value);
-  const saving = useAction('updateDraft', {
-    done: (revision): void => {
-      draft.saved(sent.current, revision);
-      leaving.done();
-    },
-    failed: (): void => leaving.failed(),
-  });
-  const submit = (choice: DownloadChoice) => {
-    sent.current = choice;
-    const { packageId, ...others } = choice;
-    const base = { clusterId: cluster.id, revision: draft.revision, wizard: true };
-    saving.run({ ...base, ...others, ...(packageId && { packageId }) });
-  };
+  // The tab keeps the values, so that they outlast this page.
+  const form = useFields({ installDir });
   const badDir = !dirPattern.test(installDir);
-  const why = whyNotSave(cluster, draft, badDir || hostIds.length === 0 || (inContainers && !packageId));
-  const leaving = useSaveOnNext(why ? undefined : () => saving.busy || submit(draft.value));
+  const saving = useStepSave({
+    cluster,
+    draft,
+    inputOf: (choice) => ({
+      ...withoutSlash(choice),
+      packageId: choice.packageId || undefined,
+      wizard: true,
+    }),
+    isInvalid: badDir || hostIds.length === 0 || (inContainers && !packageId),
+  });
   return (
     <>
       {draft.isOvertaken ? <StaleDraftNotice keep={draft.keep} discard={draft.discard} /> : null}
-      <ErrorNotice error={saving.error} />
+      <PlaceContext value={form.place}>
+        <ErrorNotice error={saving.error} />
+      </PlaceContext>
       <PackagePanel
         {...forPackages}
         isFixed={cluster.deployed}
@@ -106,28 +116,24 @@ export function DownloadForm({ cluster, packages, hosts, credentials, ...forPack
         onChoose={(id) => change({ packageId: id })}
         onAdded={(id) => {
           change({ packageId: id });
-          if (!draft.isEdited) submit({ ...draft.value, packageId: id });
+          if (!draft.isEdited) saving.run({ ...draft.value, packageId: id });
         }}
       />
       <Panel title={t({ en: 'Location', zh: '安装位置' })}>
-        <Form className="flex flex-col gap-4 p-4" onSubmit={() => submit(draft.value)}>
+        <Form form={form} className="flex flex-col gap-4 p-4" onSubmit={saving.save}>
           <TextField
+            {...form.group('installDir')}
+            {...(badDir && { error: dirRule })}
             className="max-w-xl"
             mono
             disabled={cluster.deployed}
-            label={t({ en: 'Installation directory on every host', zh: '每台主机的安装目录' })}
-            field="installDir"
+            label={{ en: 'Installation directory on every host', zh: '每台主机的安装目录' }}
             value={installDir}
-            onChange={(e) => change({ installDir: e.target.value })}
-            error={
-              badDir
-                ? t({
-                    en: 'Use an absolute path with only letters, digits, dots, dashes and underscores. DolphinDB does not start if the path has spaces or non-ASCII characters.',
-                    zh: '须为绝对路径，仅含字母、数字、点、短横线和下划线：含空格或中文字符会导致 DolphinDB 无法启动。',
-                  })
-                : undefined
-            }
-            help={t(
+            onChange={(e) => {
+              saving.clear();
+              change({ installDir: e.target.value });
+            }}
+            help={
               inContainers
                 ? {
                     en: 'This directory on the host holds compose.yaml, config files, data and logs. It has the same path inside the containers.',
@@ -136,8 +142,8 @@ export function DownloadForm({ cluster, packages, hosts, credentials, ...forPack
                 : {
                     en: 'Deck unpacks the package into server/ under this directory.',
                     zh: '安装包将解压到该目录下的 server/。',
-                  },
-            )}
+                  }
+            }
           />
           <Fold
             title={t({ en: 'Change the hosts', zh: '更改主机' })}
@@ -164,16 +170,14 @@ export function DownloadForm({ cluster, packages, hosts, credentials, ...forPack
               />
             )}
           </Fold>
-          <div className="flex gap-2">
-            <Button type="submit" busy={saving.busy} blocked={why && t(why)}>
-              {draft.isUnsaved ? t({ en: 'Save', zh: '保存' }) : t({ en: 'Saved', zh: '已保存' })}
-            </Button>
-            {draft.isEdited ? (
-              <Button kind="quiet" onClick={draft.discard}>
-                {t({ en: 'Discard changes', zh: '放弃修改' })}
-              </Button>
-            ) : null}
-          </div>
+          <FieldError
+            error={hostIds.length === 0 && { en: 'Select at least one host.', zh: '请至少选择一台主机。' }}
+          />
+          <SaveButtons
+            saving={saving}
+            verb={draft.isUnsaved && { en: 'Save', zh: '保存' }}
+            discard={draft.isEdited && draft.discard}
+          />
         </Form>
       </Panel>
       {corrections.dialogs}

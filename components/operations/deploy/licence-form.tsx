@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useAction } from '@/components/form/use-action';
 import { useLicenceUpload } from '@/components/operations/licence/use-licence-upload';
 import { Badge } from '@/components/ui/badge';
@@ -27,10 +26,7 @@ interface Props {
 
 export function LicenceForm({ cluster, licences, offered, findings }: Props) {
   const t = useT();
-  const router = useRouter();
-  const choosing = useAction('updateDraft', {
-    done: () => router.refresh(),
-  });
+  const choosing = useAction('updateDraft');
   const choose = (licenceId: string | undefined) =>
     choosing.run({
       clusterId: cluster.id,
@@ -64,16 +60,10 @@ export function LicenceForm({ cluster, licences, offered, findings }: Props) {
       }
     >
       {upload.input}
-      {upload.error ? (
-        <div className="p-4">
-          <ErrorNotice error={upload.error} />
-        </div>
-      ) : null}
-      {choosing.error ? (
-        <div className="p-4">
-          <ErrorNotice error={choosing.error} />
-        </div>
-      ) : null}
+      <div className="flex flex-col gap-2 p-4 empty:hidden">
+        <ErrorNotice error={upload.error} />
+        <ErrorNotice error={choosing.error} />
+      </div>
       {rows.length === 0 ? (
         <EmptyState title={t({ en: 'No licence yet', zh: '还没有授权许可文件' })} />
       ) : (

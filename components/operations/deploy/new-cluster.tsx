@@ -1,7 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { useTabState } from '@/components/form/use-tab-state';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
 import { useHostChoice } from '@/components/inventory/hosts/use-host-choice';
@@ -28,7 +28,15 @@ export function NewCluster(forHosts: Inventory) {
     [value.hostIds, (hostIds) => set({ hostIds })],
   );
   const standalone = wantsStandalone && chosen.length === 1;
-  const { run, busy, error } = useAction('createDraft', {
+  const form = useRequestForm('createDraft', {
+    values: { name },
+    // The tab keeps the values, so that they survive a reload.
+    input: () => ({
+      wizard: true,
+      name,
+      standalone,
+      hostIds: hosts.filter((h) => chosen.includes(h.id)).map((h) => h.id),
+    }),
     done: (id) => {
       router.push(`/clusters/new/${id}/download`);
       update(() => empty);
@@ -42,25 +50,17 @@ export function NewCluster(forHosts: Inventory) {
           zh: '单节点只需一台主机。高可用集群至少需要三台主机。',
         })
       ) : (
-        <Form
-          className="flex max-w-3xl flex-col gap-4"
-          onSubmit={() =>
-            run({
-              wizard: true,
-              name,
-              standalone,
-              hostIds: hosts.filter((h) => chosen.includes(h.id)).map((h) => h.id),
-            })
-          }
-        >
+        <Form form={form} className="flex max-w-3xl flex-col gap-4">
           <TextField
+            {...form.group('name')}
             className="max-w-sm"
-            label={t({ en: 'Cluster name', zh: '集群名称' })}
+            label={{ en: 'Cluster name', zh: '集群名称' }}
             required
-            maxLength={60}
-            field="name"
             value={name}
-            onChange={(e) => set({ name: e.target.value })}
+            onChange={({ target }) => {
+              set({ name: target.value });
+              form.set({ name: target.value });
+            }}
             autoFocus
           />
           <HostChoice hosts={hosts} chosen={chosen} onChange={setChosen} buttons={buttons} />
@@ -80,9 +80,9 @@ export function NewCluster(forHosts: Inventory) {
               })}
             </Notice>
           ) : null}
-          <ErrorNotice error={error} />
+          <ErrorNotice error={form.error} />
           <div className="flex gap-2">
-            <Button type="submit" kind="primary" busy={busy} blocked={blocked}>
+            <Button type="submit" kind="primary" busy={form.busy} blocked={blocked}>
               {t({ en: 'Create draft and continue', zh: '创建草稿并继续' })}
             </Button>
             {add}

@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { ForImages } from '@/components/inventory/packages/add-image';
 import { AddPackage } from '@/components/inventory/packages/add-package';
@@ -11,7 +10,7 @@ import { Panel } from '@/components/ui/panel';
 import { formatBytes } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
 import type { PackageRow } from '@/lib/inventory/packages/schemas';
-import { alreadyDeployed } from './why-not-save';
+import { alreadyDeployed } from './step-save';
 
 const AddImage = lazily(async () => ({
   default: (await import('@/components/inventory/packages/add-image')).AddImage,
@@ -101,7 +100,6 @@ function useLabel() {
 export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen, onChoose, ...rest }: Props) {
   const { onAdded, base, repository } = rest;
   const t = useT();
-  const router = useRouter();
   const labelOf = useLabel();
   const offered = packages.filter(({ image }) => image === inContainers);
   const [wantsAnother, setAnother] = useState(false);
@@ -109,7 +107,6 @@ export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen,
   const done = (id: string) => {
     onAdded(id);
     setAnother(false);
-    router.refresh();
   };
   return (
     <Panel
@@ -133,8 +130,8 @@ export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen,
           <SelectField
             label={
               inContainers
-                ? t({ en: 'Image to deploy', zh: '部署镜像' })
-                : t({ en: 'Version to deploy', zh: '部署版本' })
+                ? { en: 'Image to deploy', zh: '部署镜像' }
+                : { en: 'Version to deploy', zh: '部署版本' }
             }
             className="max-w-xl"
             disabled={isFixed}
@@ -152,8 +149,16 @@ export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen,
           </SelectField>
         ) : null}
       </div>
-      {isAdding && inContainers ? <AddImage repository={repository} done={done} /> : null}
-      {isAdding && !inContainers ? <AddPackage base={base} done={done} /> : null}
+      {isAdding ? (
+        // Once it is in use, the form stays even if someone else adds the first package.
+        <div onInputCapture={() => setAnother(true)}>
+          {inContainers ? (
+            <AddImage repository={repository} done={done} />
+          ) : (
+            <AddPackage base={base} done={done} />
+          )}
+        </div>
+      ) : null}
     </Panel>
   );
 }

@@ -1,15 +1,12 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { type ReactNode, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
+import type { ReactNode } from 'react';
+import { ActionForm } from '@/components/form/action-form';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
-import { Form } from '@/components/ui/form';
 import { madePassword, type PasswordRules } from '@/lib/cluster/records/password';
 import { useT } from '@/lib/core/i18n/client';
-import { type NewSecret, PasswordField } from './password-field';
+import { PasswordField } from './password-field';
 
 export interface PasswordProps {
   clusterId: string;
@@ -25,32 +22,24 @@ export default function PasswordDialog({
   onClose,
 }: PasswordProps & { onClose: () => void }): ReactNode {
   const t = useT();
-  const router = useRouter();
-  const [password, setPassword] = useState<NewSecret>(() => ({ value: madePassword(rules), isSaved: false }));
-  const { run, busy, error } = useAction('renewAccountPassword', {
+  const form = useRequestForm('renewAccountPassword', {
+    values: { password: { value: madePassword(rules), isSaved: false } },
+    input: ({ password }) => ({ clusterId, password: password.value }),
     success: { en: 'Password changed.', zh: '密码已修改。' },
-    done: () => {
-      onClose();
-      router.refresh();
-    },
+    done: onClose,
   });
-  const title = t({ en: 'Change password', zh: '修改密码' });
+  const title = { en: 'Change password', zh: '修改密码' };
   return (
-    <Dialog open onClose={onClose} title={title}>
-      <Form onSubmit={() => run({ clusterId, password: password.value })}>
-        <PasswordField user={user} password={password} onChange={setPassword} />
+    <Dialog open onClose={onClose} title={t(title)}>
+      <ActionForm form={form} verb={title} onClose={onClose}>
+        <PasswordField user={user} form={form} />
         <p>
           {t({
             en: `Applications and start-up scripts that sign in as ${user} will need the new password. Update scripts such as startup.dos before the next restart.`,
             zh: `以 ${user} 登录的程序和启动脚本需改用新密码。请在下次重启前更新 startup.dos 等脚本。`,
           })}
         </p>
-        <DialogFooter onClose={onClose} {...(error && { error })}>
-          <Button type="submit" kind="primary" busy={busy}>
-            {title}
-          </Button>
-        </DialogFooter>
-      </Form>
+      </ActionForm>
     </Dialog>
   );
 }

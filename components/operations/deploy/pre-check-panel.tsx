@@ -1,10 +1,13 @@
 'use client';
 
+import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { type Action, send, useAction } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
+import { shownError } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
-import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Fold } from '@/components/ui/fold';
 import { Panel } from '@/components/ui/panel';
@@ -16,24 +19,21 @@ import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
 
 interface Props {
   clusterId: string;
-  report: PreCheckReport | undefined;
-  error: ShownError | undefined;
-  busy: boolean;
-  again: () => void;
+  check: UseQueryResult<PreCheckReport>;
 }
 
 /** The result of the checks for this specific plan on all hosts, and between the hosts. */
-export function PreCheckPanel({ clusterId, report, error, busy, again }: Props): ReactNode {
+export function PreCheckPanel({ clusterId, check }: Props): ReactNode {
   const t = useT();
+  const { error, isFetching: busy } = check;
+  const report = error ? undefined : check.data;
+  const again = (): void => void check.refetch();
   const all = report?.findings ?? [];
   // A row stands for all hosts with that finding, so its fix applies to each.
-  const fixEverywhere: Action<Finding, unknown> = async (row) => {
-    for (const { host, fix: name, rule } of all) {
-      if (!host || !name || name !== row.fix || rule !== row.rule) continue;
-      const result = await send('fixDraftHost', { clusterId, address: host, fix: name });
-      if (!result.ok) return result;
-    }
-    return { ok: true, data: undefined };
+  const fixEverywhere = async (row: Finding): Promise<void> => {
+    for (const { host, fix, rule } of all)
+      if (host && fix && fix === row.fix && rule === row.rule)
+        await post('fixDraftHost', { clusterId, address: host, fix });
   };
   const fixing = useAction(fixEverywhere, { done: again });
   const findings = [...mergeFindings(all.filter((f) => f.fix)), ...mergeFindings(all.filter((f) => !f.fix))];
@@ -82,7 +82,12 @@ export function PreCheckPanel({ clusterId, report, error, busy, again }: Props):
               })
             : null}
         </p>
-        <ErrorNotice error={error ?? fixing.error} />
+        {report && check.isStale && !busy ? (
+          <p className="text-attention">
+            {t({ en: 'The draft has changed since this check.', zh: '本次检查之后，草稿已发生变化。' })}
+          </p>
+        ) : null}
+        <ErrorNotice error={error ? shownError(error) : fixing.error} />
         {shown.length > 0 ? list(shown) : null}
         {notes.length > 0 ? (
           <Fold title={t({ en: counted(notes.length, 'note'), zh: `${notes.length} 项提示` })}>

@@ -1,8 +1,7 @@
 'use client';
 
 import { Play } from 'lucide-react';
-import { useRouter } from 'next/navigation';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { Options, SelectField } from '@/components/ui/field';
 import { lazily } from '@/components/ui/lazily';
@@ -36,8 +35,6 @@ interface Props {
   awaitsRows: boolean;
 }
 
-const REFRESH_MS = 3000;
-
 /** A step's scripts, editable, run one after the other in one session on the chosen node. */
 export function ScriptConsole({
   clusterId,
@@ -50,16 +47,10 @@ export function ScriptConsole({
   awaitsRows,
 }: Props) {
   const t = useT();
-  const router = useRouter();
   const [alias, setAlias] = useState(nodes[0] ?? '');
   const console = useScript(clusterId, alias);
-  const tree = useDatabases(clusterId, started ? alias : '', console.count);
+  const tree = useDatabases(clusterId, started ? alias : '');
   const last = scripts.at(-1)?.id;
-  useEffect(() => {
-    // The insert may still be running, also after a reload or in another tab.
-    const timer = awaitsRows ? setInterval(() => document.hidden || router.refresh(), REFRESH_MS) : undefined;
-    return () => clearInterval(timer);
-  }, [awaitsRows, router]);
   const blocked =
     (alias === '' && t({ en: 'No node can run the script.', zh: '没有可用节点。' })) ||
     (awaitsRows && t({ en: 'Step 5 has not inserted its rows yet.', zh: '第 5 步尚未写入数据。' })) ||
@@ -86,10 +77,7 @@ export function ScriptConsole({
             ran={console.ran[script.id]}
             busy={console.running === script.id}
             blocked={blocked}
-            onRun={async (source) => {
-              const ok = await console.run(script, source, script.id === last ? step : undefined);
-              if (ok && script.id === last) router.refresh();
-            }}
+            onRun={(source) => console.run(script, source, script.id === last ? step : undefined)}
           />
         ))}
       </div>

@@ -6,7 +6,7 @@ import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
-import { SaveFirst } from './wizard-edits';
+import { BeforeLeaving } from './wizard-edits';
 
 export const back: Text = { en: 'Back', zh: '上一步' };
 
@@ -14,20 +14,19 @@ interface LinkProps {
   href: string;
   kind: Parameters<typeof buttonClass>[0];
   label: Text;
+  isBack?: boolean;
 }
 
 /** A button that saves the open step, and then leaves it. */
-export function StepLink({ href, kind, label }: LinkProps): ReactNode {
+export function StepLink({ href, kind, label, isBack }: LinkProps): ReactNode {
   const t = useT();
-  const saveFirst = useContext(SaveFirst);
+  const mayLeave = useContext(BeforeLeaving);
   return (
     <Link
       className={buttonClass(kind)}
       href={href}
       onNavigate={(event) => {
-        if (!saveFirst.current) return;
-        event.preventDefault();
-        saveFirst.current(href);
+        if (mayLeave.current?.(href, !isBack) === false) event.preventDefault();
       }}
     >
       {t(label)}
@@ -51,6 +50,7 @@ export function StepFooter({ clusterId, step, notices, children }: Props): React
       <div className="order-first flex flex-col gap-2 empty:hidden">{notices}</div>
       <div className="way-on sticky bottom-0 z-10 flex items-center gap-1 rounded border border-line bg-panel p-2 max-md:flex-wrap">
         <StepLink
+          isBack
           kind="plain"
           href={before ? `/clusters/new/${clusterId}/${before.slug}` : '/clusters'}
           label={before ? back : { ...back, zh: '返回' }}

@@ -1,15 +1,19 @@
 'use client';
 
 import { Plus, Trash2 } from 'lucide-react';
-import { useRef } from 'react';
+import { type ReactNode, useId, useRef } from 'react';
+import { NumberInput } from '@/components/form/number-field';
 import { clusterRoles, roleWords } from '@/components/monitoring/picture/role-words';
 import { Button } from '@/components/ui/button';
-import { CheckboxField } from '@/components/ui/field';
+import { CheckboxField, FieldError, trimming } from '@/components/ui/field';
 import { IconButton } from '@/components/ui/icon-button';
 import { Table, Td, Th } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
+import { numberText } from '@/lib/core/input/words';
+import type { Text } from '@/lib/core/text';
 import { suggestNodes } from '@/lib/core/topology/change-nodes-defaults';
+import type { SpecProblem } from '@/lib/core/topology/check';
 import type { Claims } from '@/lib/core/topology/claims';
 import { renameNode } from '@/lib/core/topology/rename-node';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
@@ -19,10 +23,15 @@ interface Props {
   spec: ClusterSpec;
   /** Ports and directories on the hosts that others already use. */
   claims: Claims;
+  problems: SpecProblem[];
   onChange: (spec: ClusterSpec) => void;
 }
 
-const cell = 'h-7 rounded border disabled:opacity-60 border-line-strong bg-panel px-1.5 font-mono text-sm';
+/** Returns the attributes and the error of the control for a path of the spec. `words` replace the problem's own. */
+type FieldAt = (path: string, words?: Text) => { ties: object; error: ReactNode };
+
+const cell =
+  'h-7 rounded border disabled:opacity-60 border-line-strong bg-panel px-1.5 font-mono text-sm aria-invalid:border-failed';
 
 function freeAlias(spec: ClusterSpec, role: Role): string {
   const taken = new Set(spec.nodes.map((n) => n.alias));
@@ -31,8 +40,16 @@ function freeAlias(spec: ClusterSpec, role: Role): string {
   return `${role}${i}`;
 }
 
-export function TopologyEditor({ spec, claims, onChange }: Props) {
+export function TopologyEditor({ spec, claims, problems, onChange }: Props) {
   const t = useT();
+  const id = useId();
+  const fieldAt: FieldAt = (name, words) => {
+    const problem = problems.find(({ path }) => path === name);
+    return {
+      ties: { name, ...(problem && { 'aria-invalid': true, 'aria-describedby': id + name }) },
+      error: <FieldError id={id + name} error={problem && (words ?? problem.text)} />,
+    };
+  };
   const { controllers, scaling } = capabilitiesOf(spec);
   const setNode = (index: number, change: Partial<NodeSpec>) =>
     onChange({ ...spec, nodes: spec.nodes.map((n, i) => (i === index ? { ...n, ...change } : n)) });
@@ -50,7 +67,8 @@ export function TopologyEditor({ spec, claims, onChange }: Props) {
       (h) => spec.nodes.filter((n) => n.host === h.address && n.role === role).length,
     );
     const host = spec.hosts[counts.indexOf(Math.min(...counts))]?.address ?? '';
-    const added = suggestNodes(spec, { role, hosts: [host], each: 1 }, claims);
+    const nodes = spec.nodes.filter((_, i) => !problems.some(({ path }) => path === `nodes.${i}.port`));
+    const added = suggestNodes({ ...spec, nodes }, { role, hosts: [host], each: 1 }, claims);
     const alias = freeAlias(spec, role);
     onChange({ ...spec, nodes: [...spec.nodes, ...added.map((node) => ({ ...node, alias }))] });
   };
@@ -62,21 +80,26 @@ export function TopologyEditor({ spec, claims, onChange }: Props) {
             {t({ en: 'High availability (dfsHAMode=Raft)', zh: '高可用（dfsHAMode=Raft）' })}
           </CheckboxField>
         ) : null}
-        {spec.hosts.map((host, i) => (
-          <label key={host.address} className="flex items-center gap-2 text-sm">
-            {t({ en: `publicName of ${host.name}`, zh: `${host.name} 的 publicName` })}
-            <input
-              className={`${cell} w-28`}
-              value={host.publicName ?? ''}
-              placeholder={t({ en: 'optional', zh: '可选' })}
-              onChange={(e) => {
-                const { publicName: _before, ...rest } = host;
-                const next = e.target.value ? { ...rest, publicName: e.target.value } : rest;
-                onChange({ ...spec, hosts: spec.hosts.map((h, j) => (i === j ? next : h)) });
-              }}
-            />
-          </label>
-        ))}
+        {spec.hosts.map(({ publicName = '', ...host }, i) => {
+          const { ties, error } = fieldAt(`hosts.${i}.publicName`);
+          const named = (name: string) =>
+            spec.hosts.map((h, j) => (i === j ? { ...host, ...(name && { publicName: name }) } : h));
+          return (
+            <div key={host.address}>
+              <label className="flex items-center gap-2 text-sm">
+                {t({ en: `publicName of ${host.name}`, zh: `${host.name} 的 publicName` })}
+                <input
+                  {...ties}
+                  {...trimming({ onChange: (e) => onChange({ ...spec, hosts: named(e.target.value) }) })}
+                  className={`${cell} w-28`}
+                  value={publicName}
+                  placeholder={t({ en: 'optional', zh: '可选' })}
+                />
+              </label>
+              {error}
+            </div>
+          );
+        })}
       </div>
       <Table label={t({ en: 'Nodes', zh: '节点' })}>
         <thead>
@@ -97,6 +120,7 @@ export function TopologyEditor({ spec, claims, onChange }: Props) {
               key={i}
               node={node}
               spec={spec}
+              fieldAt={(name, words) => fieldAt(`nodes.${i}.${name}`, words)}
               onChange={(change) => setNode(i, change)}
               onRename={(alias) => rename(i, node.alias, alias)}
               onRemove={scaling ? () => remove(i) : undefined}
@@ -118,6 +142,7 @@ export function TopologyEditor({ spec, claims, onChange }: Props) {
 
 interface NodeRowProps {
   node: NodeSpec;
+  fieldAt: FieldAt;
   spec: ClusterSpec;
   onChange: (change: Partial<NodeSpec>) => void;
   onRename: (alias: string) => void;
@@ -125,9 +150,11 @@ interface NodeRowProps {
   onRemove: (() => void) | undefined;
 }
 
-function NodeRow({ node, spec, onChange, onRename, onRemove }: NodeRowProps) {
+function NodeRow({ node, spec, fieldAt, onChange, onRename, onRemove }: NodeRowProps) {
   const t = useT();
   const of = (what: string) => `${what} · ${node.alias}`;
+  const alias = fieldAt('alias');
+  const port = fieldAt('port', numberText({ min: 1, max: 65_535 }, true));
   return (
     <tr>
       <Td className="px-1.5 py-1">
@@ -135,8 +162,10 @@ function NodeRow({ node, spec, onChange, onRename, onRemove }: NodeRowProps) {
           className={`${cell} w-36`}
           aria-label={of(t({ en: 'Alias', zh: '别名' }))}
           value={node.alias}
-          onChange={(e) => onRename(e.target.value)}
+          {...alias.ties}
+          {...trimming({ onChange: (e) => onRename(e.target.value) })}
         />
+        {alias.error}
       </Td>
       <Td className="px-1.5 py-1">
         <select
@@ -163,15 +192,14 @@ function NodeRow({ node, spec, onChange, onRename, onRemove }: NodeRowProps) {
         </select>
       </Td>
       <Td className="px-1.5 py-1">
-        <input
+        <NumberInput
+          {...port.ties}
           className={`${cell} w-20`}
-          type="number"
-          min={1}
-          max={65535}
           aria-label={of(t({ en: 'Port', zh: '端口' }))}
           value={node.port}
-          onChange={(e) => onChange({ port: Math.trunc(Number(e.target.value)) })}
+          onChange={(typed) => onChange({ port: typed as number })}
         />
+        {port.error}
       </Td>
       <Td className="px-1.5 py-1">
         {onRemove ? (

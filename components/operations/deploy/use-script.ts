@@ -11,13 +11,12 @@ export function useScript(clusterId: string, alias: string) {
   const [shells, setShells] = useState<Record<string, string>>({});
   const [ran, setRan] = useState<Record<string, Ran>>({});
   const [running, setRunning] = useState<string>();
-  const [count, setCount] = useState(0);
 
   const run = async (
     { id, variable }: TutorialScript,
     script: string,
     completes: 'database' | 'query' | undefined,
-  ): Promise<boolean> => {
+  ): Promise<void> => {
     setRunning(id);
     // Clear the script's previous result, which does not apply to this run.
     const { [id]: _last, ...others } = ran;
@@ -27,9 +26,7 @@ export function useScript(clusterId: string, alias: string) {
     if (answer.shellId) setShells({ ...shells, [alias]: answer.shellId });
     setRan({ ...others, [id]: answer });
     setRunning(undefined);
-    setCount(count + 1);
-    return !answer.error;
   };
 
-  return { run, ran, running, count };
+  return { run, ran, running };
 }

@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import {
   createContext,
   type ReactNode,
@@ -28,15 +27,16 @@ import type { NewSecret } from './password-field';
 
 const Owner = createContext<string | undefined>(undefined);
 
-type SaveFirst = ((href: string) => void) | undefined;
+type MayLeave = ((href: string, isOnward: boolean) => boolean) | undefined;
 
-/** Holds the function that saves the open step and then opens `href`, while there is something to save. */
-export const SaveFirst = createContext<RefObject<SaveFirst>>({ current: undefined });
+/** Holds the open step's answer to whether a link may open `href` now. The step may save itself and open it later. */
+export const BeforeLeaving = createContext<RefObject<MayLeave>>({ current: undefined });
 
 interface StartChoices {
   rulesKey?: string;
   password?: NewSecret;
   options?: DeployOptions | undefined;
+  note?: string | undefined;
 }
 
 const noChoices: StartChoices = {};
@@ -67,33 +67,6 @@ export function useStartChoices(): {
   };
 }
 
-/** Lets “Next step” and “Back” call `save` first. Returns what to call when a save ends. */
-export function useSaveOnNext(save: (() => void) | undefined): { done: () => void; failed: () => void } {
-  const router = useRouter();
-  const slot = useContext(SaveFirst);
-  const next = useRef<string>(undefined);
-  useEffect(() => {
-    slot.current =
-      save &&
-      ((href) => {
-        const isWaiting = next.current !== undefined;
-        next.current = href;
-        if (!isWaiting) save();
-      });
-    return () => {
-      slot.current = undefined;
-    };
-  });
-  return {
-    done: () => (next.current ? router.push(next.current) : router.refresh()),
-    failed: () => {
-      next.current = undefined;
-      // The error is shown at the top of the step.
-      window.scrollTo(0, 0);
-    },
-  };
-}
-
 /** Returns the open wizard's unsaved edits and their setter. */
 export function useWizardEdits() {
   const owner = useContext(Owner);
@@ -110,14 +83,14 @@ interface Props {
 
 /** Keeps one cluster's unsaved wizard edits across page navigation. */
 export function WizardEdits({ userId, clusterId, children }: Props) {
-  const saveFirst = useRef<SaveFirst>(undefined);
+  const mayLeave = useRef<MayLeave>(undefined);
   const choices = useRef(noChoices);
   return (
     <Owner value={`deck-wizard:${userId}:${clusterId}`}>
       <WarnBeforeClosing />
-      <SaveFirst value={saveFirst}>
+      <BeforeLeaving value={mayLeave}>
         <Submitted value={choices}>{children}</Submitted>
-      </SaveFirst>
+      </BeforeLeaving>
     </Owner>
   );
 }

@@ -1,8 +1,8 @@
 'use client';
 
 import { ActionForm } from '@/components/form/action-form';
-import { send } from '@/components/form/use-action';
-import { CredentialField, useCredential } from '@/components/inventory/hosts/credential-field';
+import { useRequestForm } from '@/components/form/use-request-form';
+import { CredentialField, firstLogin, useNewCredential } from '@/components/inventory/hosts/credential-field';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
 import { locationOf } from '@/lib/inventory/hosts/address-range';
@@ -25,25 +25,30 @@ interface Props extends LoginChoices {
 export function ChangeLogin({ of, hosts, credentials, onSaved, onClose }: Props) {
   const t = useT();
   const own = hosts.filter((host) => of.some(({ id }) => id === host.id));
-  const credential = useCredential(credentials, own[0]?.credentialId);
-  const assign = (credentialId: string) =>
-    send('repairForTakeOver', { repair: { kind: 'login', hosts: of, credentialId } });
+  const form = useNewCredential(
+    useRequestForm('repairForTakeOver', {
+      values: { login: firstLogin(credentials, own[0]?.credentialId) },
+      input: ({ login }) => ({ repair: { kind: 'login' as const, hosts: of, credentialId: login.id } }),
+      done() {
+        onClose();
+        onSaved();
+      },
+      success: { en: 'Login changed.', zh: '登录凭据已更换。' },
+    }),
+  );
   return (
     <Dialog open onClose={onClose} title={t({ en: 'Change login', zh: '更换登录凭据' })}>
-      <ActionForm
-        send={() => credential.using(assign)}
-        done={() => {
-          onClose();
-          onSaved();
-        }}
-        success={{ en: 'Login changed.', zh: '登录凭据已更换。' }}
-        verb={{ en: 'Save and scan again', zh: '保存并重新扫描' }}
-      >
+      <ActionForm form={form} verb={{ en: 'Save and scan again', zh: '保存并重新扫描' }}>
         <p>
           {t({ en: 'Hosts: ', zh: '主机：' })}
           {own.map(({ name }) => name).join(', ')}
         </p>
-        <CredentialField credential={credential} addresses={own.map(locationOf).join('\n')} port={22} />
+        <CredentialField
+          form={form}
+          offered={credentials}
+          addresses={own.map(locationOf).join('\n')}
+          port={22}
+        />
       </ActionForm>
     </Dialog>
   );

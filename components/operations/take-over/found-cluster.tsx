@@ -2,8 +2,9 @@
 
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
-import { fieldsOf } from '@/components/form/fields-of';
-import { useAction } from '@/components/form/use-action';
+import type { Noted } from '@/components/form/use-action';
+import { shownError, useCheck } from '@/components/form/use-request';
+import { useRequestForm } from '@/components/form/use-request-form';
 import {
   Confirmation,
   givenConsent,
@@ -34,6 +35,7 @@ import { RepairableFindings, RepairButtons } from './repairable-findings';
 interface Props {
   cluster: FoundView;
   hostIds: string[];
+  scannedAt: number;
 }
 
 function headingOf({ nodes, ha }: FoundView): Record<'title' | 'layout', Text> {
@@ -58,8 +60,9 @@ function signedIn({ paths }: FoundView, { version = '?' }: TakeOverReview): Text
 }
 
 /** A discovered cluster: its nodes, its findings, and the controls to take it over. */
-export function FoundCluster({ cluster, hostIds }: Props) {
+export function FoundCluster(props: Props) {
   const t = useT();
+  const { cluster } = props;
   const { here, nodes, paths } = cluster;
   const { title, layout } = headingOf(cluster);
   return (
@@ -74,85 +77,85 @@ export function FoundCluster({ cluster, hostIds }: Props) {
           </Link>
         </p>
       ) : (
-        <TakeOverForm cluster={cluster} hostIds={hostIds} />
+        <TakeOverForm {...props} />
       )}
     </Panel>
   );
 }
 
-function TakeOverForm({ cluster, hostIds }: Props) {
+function TakeOverForm({ cluster, hostIds, scannedAt }: Props) {
   const t = useT();
   const router = useRouter();
   const why = useId();
-  const [input, setInput] = useState({ name: cluster.name ?? '', user: 'admin', password: '' });
-  const [ownAccounts, setOwnAccounts] = useState(false);
-  const [review, setReview] = useState<TakeOverReview>();
+  /** The scan and the input for which the user asked for a review. Only a click may send the password. */
+  const [asked, setAsked] = useState<string>();
   const [consent, setConsent] = useState(noConsent);
-  const [note, setNote] = useState('');
-  const left = review && whyNotYet(review, consent);
-  const reviewing = useAction('reviewTakeOver', { done: setReview });
-  const taking = useAction('startTakeOver', {
-    done: (started) => started.state === 'started' && router.push(`/runs/${started.runId}`),
-    failed: () => setReview(undefined),
+  const form = useRequestForm('startTakeOver', {
+    values: { name: cluster.name ?? '', user: 'admin', password: '', ownAccounts: false, note: '' },
+    input: (values): Noted<'startTakeOver'> => {
+      const { accepted, routine } = givenConsent(review ?? { findings: [] }, consent);
+      return { ...values, hostIds, found: cluster.id, consent: { accepted, routine } };
+    },
+    done: (started): unknown => started.state === 'started' && router.push(`/runs/${started.runId}`),
+    failed: (): void => setAsked(undefined),
   });
-  const request = { ...input, hostIds, found: cluster.id };
-  const change = (part: Partial<typeof input>) => {
-    setInput({ ...input, ...part });
-    setReview(undefined);
-    setConsent(noConsent);
-  };
+  const { name, user, password, ownAccounts } = form.values;
+  const request = { name, user, password, hostIds, found: cluster.id };
+  const current = JSON.stringify([request, scannedAt]);
+  if (asked && asked !== current) setAsked(undefined);
+  const reviewing = useCheck('reviewTakeOver', asked === current ? request : undefined);
+  const review: TakeOverReview | undefined = reviewing.data;
+  const left = review && whyNotYet(review, consent);
   const shown = review?.findings ?? cluster.findings;
   const forbidden = shown.some(forbids);
   // Once there is a review, it shows the findings.
   const notes =
     review && !forbidden ? [] : shown.filter((each) => !isQuestion(each) || each.accept !== 'answer');
-  const error = taking.error ?? reviewing.error;
-  const submit = () => {
-    if (!review) return reviewing.run(request);
-    const { accepted, routine } = givenConsent(review, consent);
-    taking.run({ ...request, ownAccounts, consent: { accepted, routine }, note });
+  const submit = (): void => {
+    if (review) form.send();
+    else if (asked) void reviewing.refetch();
+    else {
+      setConsent(noConsent);
+      setAsked(current);
+    }
   };
-  const field = fieldsOf(input, change);
   return (
     <>
       {notes.length > 0 ? <RepairableFindings findings={notes} /> : null}
-      <Form className="flex flex-col gap-3 border-line border-t p-4" onSubmit={submit}>
+      <Form form={form} className="flex flex-col gap-3 border-line border-t p-4" onSubmit={submit}>
         <div className="flex flex-wrap items-start gap-3">
           <TextField
             className="w-56"
-            label={t({ en: 'Name in Deck', zh: '在 Deck 中的名称' })}
+            label={{ en: 'Name in Deck', zh: '在 Deck 中的名称' }}
             required
-            maxLength={60}
             disabled={forbidden}
-            {...field('name')}
+            {...form.field('name')}
           />
           <TextField
             className="w-48"
-            label={t(
+            label={(
               cluster.paths
                 ? { en: 'DolphinDB account', zh: 'DolphinDB 账户' }
                 : { en: 'Account on the cluster', zh: '集群账户' },
             )}
             required
-            maxLength={30}
             disabled={forbidden}
-            {...field('user')}
+            {...form.field('user')}
             autoComplete="off"
           />
           <NewPasswordField
             className="w-56"
-            label={t({ en: 'Password', zh: '密码' })}
+            label={{ en: 'Password', zh: '密码' }}
             required
-            maxLength={100}
             disabled={forbidden}
-            {...field('password')}
+            {...form.field('password')}
           />
         </div>
         <OwnAccountsField
           value={ownAccounts ? 'own' : 'operators'}
           loosest="operators"
           disabled={forbidden}
-          onChange={(choice) => setOwnAccounts(choice === 'own')}
+          onChange={(choice) => form.set({ ownAccounts: choice === 'own' })}
         />
         {review && !forbidden ? (
           <>
@@ -163,15 +166,15 @@ function TakeOverForm({ cluster, hostIds }: Props) {
               controls={{ buttons: (finding) => <RepairButtons {...finding} /> }}
             />
             <Confirmation review={review} consent={consent} onChange={setConsent} />
-            <NoteField value={note} onChange={setNote} />
+            <NoteField {...form.field('note')} />
           </>
         ) : null}
-        <ErrorNotice error={error} />
+        <ErrorNotice error={reviewing.error ? shownError(reviewing.error) : form.error} />
         <div className="flex items-center gap-3">
           <Button
             type="submit"
             kind="primary"
-            busy={reviewing.busy || taking.busy}
+            busy={reviewing.isFetching || form.busy}
             blocked={
               forbidden ? t({ en: 'Fix the errors above first.', zh: '请先修正上述错误。' }) : left && t(left)
             }

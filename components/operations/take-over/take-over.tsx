@@ -1,8 +1,10 @@
 'use client';
 
+import { keepPreviousData } from '@tanstack/react-query';
 import { Search } from 'lucide-react';
 import { useState } from 'react';
-import { send, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { shownError, useCheck } from '@/components/form/use-request';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
 import { useHostChoice } from '@/components/inventory/hosts/use-host-choice';
 import { Button } from '@/components/ui/button';
@@ -19,28 +21,31 @@ import { RepairableFindings, RepairContext } from './repairable-findings';
 /** Finds running clusters on hosts of the inventory, and takes them over. */
 export function TakeOver(forHosts: Inventory) {
   const t = useT();
-  const { hosts, chosen, setChosen, blocked, add, addFirst, dialogs, unready, reload, buttons } =
-    useHostChoice(forHosts, (all) => {
+  const { hosts, chosen, setChosen, blocked, add, addFirst, dialogs, unready, buttons } = useHostChoice(
+    forHosts,
+    (all) => {
       const free = all.filter(({ clusters }) => clusters.length === 0);
       return free.length > 0 ? free : all;
-    });
-  const [found, setFound] = useState<{ hostIds: string[]; view: DiscoveryView }>();
-  const scan = async ({ hostIds }: { hostIds: string[] }) => {
-    const result = await send('discoverClusters', { hostIds });
-    setFound(result.ok ? { hostIds, view: result.data } : undefined);
-    return result;
-  };
-  const checking = useAction(scan, { failed: () => setFound(undefined) });
-  const rescan = (hostIds = found?.hostIds ?? chosen) => {
-    void reload();
-    checking.run({ hostIds });
+    },
+  );
+  const [scanned, setScanned] = useState<string[]>();
+  // The forms of the last result stay, with what was typed there.
+  const scan = useCheck('discoverClusters', scanned && { hostIds: scanned }, {
+    placeholderData: keepPreviousData,
+  });
+  const found = scanned &&
+    scan.data &&
+    !scan.error && { hostIds: scanned, view: scan.data, at: scan.dataUpdatedAt };
+  const rescan = (hostIds = scanned ?? chosen): void => {
+    if (String(hostIds) === String(scanned)) void scan.refetch();
+    else setScanned(hostIds);
   };
   // A repair of several hosts may have changed some before it failed.
   const repairing = useAction('repairForTakeOver', { done: () => rescan(), failed: () => rescan() });
   const repairs = {
     hosts,
     credentials: forHosts.credentials,
-    busy: repairing.busy || checking.busy,
+    busy: repairing.busy || scan.isFetching,
     repair: (repair: Repair) => repairing.run({ repair }),
     onSaved: () => rescan(),
     select: (addresses: string[]) => {
@@ -52,7 +57,7 @@ export function TakeOver(forHosts: Inventory) {
   };
   const submit = () => {
     repairing.clear();
-    checking.run({ hostIds: chosen });
+    rescan(chosen);
   };
   return (
     <div className="flex flex-col gap-4">
@@ -65,7 +70,7 @@ export function TakeOver(forHosts: Inventory) {
         <Form className="flex max-w-3xl flex-col gap-3" onSubmit={submit}>
           <HostChoice hosts={hosts} chosen={chosen} onChange={setChosen} buttons={buttons} />
           <div className="flex gap-2">
-            <Button type="submit" kind="primary" busy={checking.busy} blocked={blocked}>
+            <Button type="submit" kind="primary" busy={scan.isFetching} blocked={blocked}>
               <Search aria-hidden className="size-4" />
               {found
                 ? t({ en: 'Scan again', zh: '重新扫描' })
@@ -76,15 +81,17 @@ export function TakeOver(forHosts: Inventory) {
         </Form>
       )}
       {found ? null : <div className="flex max-w-3xl flex-col gap-2 empty:hidden">{unready}</div>}
-      <ErrorNotice error={checking.error ?? repairing.error} />
-      <RepairContext value={repairs}>{found ? <Found found={found} /> : null}</RepairContext>
+      <ErrorNotice error={scan.error ? shownError(scan.error) : repairing.error} />
+      <RepairContext value={repairs}>{found ? <Found {...found} /> : null}</RepairContext>
       {dialogs}
     </div>
   );
 }
 
 interface FoundProps {
-  found: { hostIds: string[]; view: DiscoveryView };
+  hostIds: string[];
+  view: DiscoveryView;
+  at: number;
 }
 
 const noCluster = {
@@ -95,7 +102,7 @@ const noCluster = {
   },
 };
 
-function Found({ found: { hostIds, view } }: FoundProps) {
+function Found({ hostIds, view, at }: FoundProps) {
   const t = useT();
   const silent = view.findings.filter(({ rule }) => rule === 'TAKE-SILENT').length;
   const { title, advice } = noCluster;
@@ -107,12 +114,7 @@ function Found({ found: { hostIds, view } }: FoundProps) {
         </Panel>
       ) : null}
       {view.clusters.map((cluster) => (
-        <FoundCluster
-          // A change in the findings resets the form.
-          key={`${cluster.id} ${JSON.stringify(cluster.findings)}`}
-          cluster={cluster}
-          hostIds={hostIds}
-        />
+        <FoundCluster key={cluster.id} cluster={cluster} hostIds={hostIds} scannedAt={at} />
       ))}
       {view.findings.length > 0 ? (
         <Panel title={t({ en: 'Hosts and other processes', zh: '主机与其他进程' })}>

@@ -16,10 +16,8 @@ import { newStandalone } from './standalone-draft';
 
 /** Returns the error for a name that another cluster already uses. */
 export function nameTaken(name: string): AppError {
-  return new AppError('CLUSTER-NAME', {
-    en: `A cluster named ${name} already exists.`,
-    zh: `名为 ${name} 的集群已存在。`,
-  });
+  const text = { en: `A cluster named ${name} already exists.`, zh: `名为 ${name} 的集群已存在。` };
+  return new AppError('CLUSTER-NAME', { ...text, fields: { name: text } });
 }
 
 /** Where the first cluster of a host is installed. */

@@ -136,10 +136,10 @@ export async function fixForCluster(
   await fixHost({ hostId: host.id, fix: input.fix, planned: plannedUse(host.address) }, actor);
 }
 
-/** Checks the draft's hosts again whose last check failed, in case the cause is gone. Returns whether one works now. */
-export async function recheckFailedHosts(clusterId: string): Promise<boolean> {
+/** Checks the draft's hosts again whose last check failed, in case the cause is gone. */
+export async function recheckFailedHosts(clusterId: string): Promise<void> {
   const failed = (await planned(clusterId)).hosts.filter(({ lastError }) => lastError);
-  return (await recheckHosts(failed.map(({ id }) => id))).reached > 0;
+  await recheckHosts(failed.map(({ id }) => id));
 }
 
 /** Checks a draft's hosts for a user, and audits it. */

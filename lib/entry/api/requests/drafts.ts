@@ -129,8 +129,8 @@ export const drafts = {
       at: Time,
     }),
     async run({ clusterId }, actor) {
-      const hasRecovered = await recheckFailedHosts(clusterId);
-      return { ...(await requestPreCheck(clusterId, actor)), hasRecovered };
+      await recheckFailedHosts(clusterId);
+      return requestPreCheck(clusterId, actor);
     },
     forApi: (report) => report,
   }),

@@ -34,11 +34,7 @@ async function StartStep({ cluster, settled, findings }: StepData): Promise<Reac
       hint={t({ en: 'How Deck and its users sign in to DolphinDB', zh: 'Deck 及其用户如何登录 DolphinDB' })}
       open={cluster.unconfirmed.length > 0 || !cluster.hasConsolePassword}
     >
-      <AccountPanel
-        key={cluster.revision}
-        cluster={cluster}
-        mayConfirm={hasRole(user.role, 'administrator')}
-      />
+      <AccountPanel cluster={cluster} mayConfirm={hasRole(user.role, 'administrator')} />
       <OwnAccountsSetting clusterId={id} atOnce={!deployed} />
     </Fold>
   );
@@ -61,7 +57,6 @@ async function StartStep({ cluster, settled, findings }: StepData): Promise<Reac
       ) : (
         <StartForm
           clusterId={id}
-          draftKey={`${cluster.revision} ${cluster.unconfirmed}`}
           settled={settled}
           rules={passwordRules(cluster.spec)}
           accounts={accounts}
