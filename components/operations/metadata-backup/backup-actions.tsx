@@ -1,8 +1,7 @@
 'use client';
 
-import { useState } from 'react';
-import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { useBegin } from '@/components/operations/review/use-begin';
+import { OperationButton } from '@/components/table-backups/operation-button';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -10,7 +9,6 @@ import { useT } from '@/lib/core/i18n/client';
 /** The actions in a backup's details. */
 export function BackupActions({ clusterId, id }: { clusterId: string; id: string }) {
   const t = useT();
-  const [asking, setAsking] = useState(false);
   const { begin, busy, error, dialog } = useBegin();
   return (
     <div className="flex flex-col gap-1">
@@ -37,22 +35,17 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
         >
           {t({ en: 'Run a drill', zh: '恢复演练' })}
         </Button>
-        <Button small kind="danger" onClick={() => setAsking(true)}>
-          {t({ en: 'Delete…', zh: '删除…' })}
-        </Button>
+        <OperationButton
+          label={{ en: 'Delete…', zh: '删除…' }}
+          kind="delete-backup"
+          input={{ clusterId, id }}
+          title={{ en: 'Delete this backup?', zh: '删除该备份？' }}
+          verb={{ en: 'Delete', zh: '删除' }}
+          danger
+        />
       </div>
       <ErrorNotice error={error} />
       {dialog}
-      {asking ? (
-        <OperationDialog
-          kind="delete-backup"
-          input={{ clusterId, id }}
-          title={t({ en: 'Delete this backup?', zh: '删除该备份？' })}
-          verb={{ en: 'Delete', zh: '删除' }}
-          danger
-          onClose={() => setAsking(false)}
-        />
-      ) : null}
     </div>
   );
 }

@@ -1,8 +1,9 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
+import { FieldGroup } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { InputOf } from '@/lib/registry/kinds';
@@ -44,9 +45,13 @@ export function RestoreDialog(props: { clusterId: string; id: string; onClose: (
   const t = useT();
   const { controllers } = useCapabilities();
   const { clusterId, id, onClose } = props;
-  const [what, setWhat] = useState<Part[]>(['metadata']);
+  // No value can be wrong.
+  const form = useFields({ what: ['metadata'] as Part[] });
+  const { what } = form.values;
   const toggle = (part: Part) =>
-    setWhat(parts.map((each) => each.part).filter((each) => what.includes(each) !== (each === part)));
+    form.set({
+      what: parts.map((each) => each.part).filter((each) => what.includes(each) !== (each === part)),
+    });
   return (
     <OperationDialog
       kind="restore"
@@ -55,9 +60,13 @@ export function RestoreDialog(props: { clusterId: string; id: string; onClose: (
       verb={{ en: 'Stop and restore', zh: '停止并恢复' }}
       danger
       onClose={onClose}
+      fields={form}
       form={
-        <fieldset className="flex flex-col gap-2">
-          <legend className="mb-1 font-medium">{t({ en: 'What to restore', zh: '恢复内容' })}</legend>
+        <FieldGroup
+          {...form.group('what')}
+          label={{ en: 'What to restore', zh: '恢复内容' }}
+          className="flex flex-col gap-2"
+        >
           {parts.map(({ part, text, help }) => (
             <label key={part} className="flex items-start gap-2">
               <input
@@ -72,7 +81,7 @@ export function RestoreDialog(props: { clusterId: string; id: string; onClose: (
               </span>
             </label>
           ))}
-        </fieldset>
+        </FieldGroup>
       }
     />
   );

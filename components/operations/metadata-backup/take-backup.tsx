@@ -1,10 +1,11 @@
 'use client';
 
 import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Button } from '@/components/ui/button';
-import { CheckboxField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { InputOf } from '@/lib/registry/kinds';
@@ -68,15 +69,16 @@ const serverModes: typeof modes = [
 function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => void }) {
   const t = useT();
   const offered = useCapabilities().controllers ? modes : serverModes;
-  const [mode, setMode] = useState<Mode>('running');
-  const [programs, setPrograms] = useState(false);
+  // No value can be wrong.
+  const form = useFields({ mode: 'running' as Mode, programs: false });
   return (
     <OperationDialog
       kind="backup"
-      input={{ clusterId, mode, programs, note: '' }}
+      input={{ clusterId, ...form.values, note: '' }}
       title={t({ en: 'Take a backup', zh: '创建备份' })}
       verb={{ en: 'Take the backup', zh: '开始备份' }}
       onClose={onClose}
+      fields={form}
       form={
         <>
           <p className="text-muted">
@@ -85,16 +87,19 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
               zh: '包含元数据和配置，不包含表中的数据。',
             })}
           </p>
-          <fieldset className="flex flex-col gap-2">
-            <legend className="mb-1 font-medium">{t({ en: 'Method', zh: '方式' })}</legend>
+          <FieldGroup
+            {...form.group('mode')}
+            label={{ en: 'Method', zh: '方式' }}
+            className="flex flex-col gap-2"
+          >
             {offered.map((each) => (
               <label key={each.mode} className="flex items-start gap-2">
                 <input
                   type="radio"
                   name="mode"
                   className="mt-1"
-                  checked={mode === each.mode}
-                  onChange={() => setMode(each.mode)}
+                  checked={form.values.mode === each.mode}
+                  onChange={() => form.set({ mode: each.mode })}
                 />
                 <span>
                   {t(each.text)}
@@ -102,13 +107,12 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
                 </span>
               </label>
             ))}
-          </fieldset>
-          <CheckboxField small checked={programs} onChange={setPrograms}>
-            {t({
-              en: 'Include binaries',
-              zh: '除元数据和配置外，也备份程序',
-            })}
-          </CheckboxField>
+          </FieldGroup>
+          <CheckboxField
+            {...form.box('programs')}
+            small
+            label={{ en: 'Include binaries', zh: '除元数据和配置外，也备份程序' }}
+          />
         </>
       }
     />

@@ -1,12 +1,10 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
+import { ActionForm } from '@/components/form/action-form';
+import { useRequestForm } from '@/components/form/use-request-form';
+import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
@@ -61,61 +59,46 @@ function Result({ added, known, moved, problems, more }: FoundPoints) {
   );
 }
 
-/** Adds restore points that another Deck made, or that were copied to a host by hand. */
-export function FindPoints({ clusterId, hosts, usual }: Props) {
+function SearchForm({ clusterId, hosts, usual }: Props) {
   const t = useT();
-  const [open, setOpen] = useState(false);
-  const [hostId, setHostId] = useState(hosts[0]?.id ?? '');
-  const [directory, setDirectory] = useState(usual);
   const [found, setFound] = useState<FoundPoints>();
-  const { run, busy, error } = useAction('findRestorePoints', {
+  const form = useRequestForm('findRestorePoints', {
+    values: { clusterId, hostId: hosts[0]?.id ?? '', directory: usual },
     done: setFound,
     failed: () => setFound(undefined),
   });
-  const close = () => {
-    setOpen(false);
-    setFound(undefined);
-  };
   return (
-    <>
-      <Button small onClick={() => setOpen(true)}>
-        {t({ en: 'Find on a host…', zh: '在主机上查找…' })}
-      </Button>
-      <Dialog
-        open={open}
-        onClose={close}
-        title={t({ en: 'Find restore points on a host', zh: '在主机上查找恢复点' })}
-      >
-        <Form onSubmit={() => run({ clusterId, hostId, directory })}>
-          <p className="text-muted">
-            {t({
-              en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. Deck keeps any restore points that it finds until you delete them. If a backup disk has moved here, Deck records the new location of its restore points.',
-              zh: '查找列表中缺少的恢复点，例如在重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。若备份磁盘已移至此处，Deck 会记录其中恢复点的新位置。',
-            })}
-          </p>
-          <SelectField
-            label={t({ en: 'Host', zh: '主机' })}
-            value={hostId}
-            onChange={(event) => setHostId(event.target.value)}
-          >
-            <NamedOptions of={hosts} />
-          </SelectField>
-          <TextField
-            field="directory"
-            mono
-            required
-            label={t({ en: 'Backup directory to search', zh: '要查找的备份目录' })}
-            value={directory}
-            onChange={(event) => setDirectory(event.target.value)}
-          />
-          {found && !busy ? <Result {...found} /> : null}
-          <DialogFooter onClose={close} error={error}>
-            <Button type="submit" kind="primary" busy={busy}>
-              {t({ en: 'Search', zh: '查找' })}
-            </Button>
-          </DialogFooter>
-        </Form>
-      </Dialog>
-    </>
+    <ActionForm form={form} verb={{ en: 'Search', zh: '查找' }} onClose={useCloseDialog()}>
+      <p className="text-muted">
+        {t({
+          en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. Deck keeps any restore points that it finds until you delete them. If a backup disk has moved here, Deck records the new location of its restore points.',
+          zh: '查找列表中缺少的恢复点，例如在重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。若备份磁盘已移至此处，Deck 会记录其中恢复点的新位置。',
+        })}
+      </p>
+      <SelectField {...form.field('hostId')} label={{ en: 'Host', zh: '主机' }}>
+        <NamedOptions of={hosts} />
+      </SelectField>
+      <TextField
+        {...form.field('directory')}
+        mono
+        required
+        label={{ en: 'Backup directory to search', zh: '要查找的备份目录' }}
+      />
+      {found && !form.busy ? <Result {...found} /> : null}
+    </ActionForm>
+  );
+}
+
+/** Adds restore points that another Deck made, or that were copied to a host by hand. */
+export function FindPoints(props: Props) {
+  const t = useT();
+  return (
+    <DialogButton
+      small
+      label={t({ en: 'Find on a host…', zh: '在主机上查找…' })}
+      title={t({ en: 'Find restore points on a host', zh: '在主机上查找恢复点' })}
+    >
+      <SearchForm {...props} />
+    </DialogButton>
   );
 }

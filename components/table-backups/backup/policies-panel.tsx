@@ -1,9 +1,8 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { orRequest } from '@/components/form/or-request';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { EmptyState, Panel } from '@/components/ui/panel';
@@ -80,7 +79,12 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate }: Prop
       )}
       {list.footer}
       {open?.dialog === 'edit' && choices ? (
-        <PolicyDialog clusterId={clusterId} choices={choices} row={open.row} onClose={close} />
+        <PolicyDialog
+          clusterId={clusterId}
+          choices={choices}
+          row={policies.find(({ id }) => id === open.row?.id) ?? open.row}
+          onClose={close}
+        />
       ) : null}
       {open?.dialog === 'backup' && open.row ? (
         <BackupDialog
@@ -92,9 +96,7 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate }: Prop
       ) : null}
       <RemoveDialog
         row={open?.dialog === 'delete' ? open.row : undefined}
-        remove={orRequest(({ id }: { id: string }) =>
-          send('deleteBackupPolicy', { clusterId, policyId: id }),
-        )}
+        remove={({ id }) => post('deleteBackupPolicy', { clusterId, policyId: id })}
         title={{
           en: `Delete policy ${open?.row?.settings.name}?`,
           zh: `删除策略 ${open?.row?.settings.name}？`,

@@ -1,15 +1,11 @@
 'use client';
 
-import { useState } from 'react';
-import { orRequest } from '@/components/form/or-request';
-import { send, useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { ActionForm } from '@/components/form/action-form';
+import { NumberField } from '@/components/form/number-field';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { ZoneField } from '@/components/form/zone-field';
-import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { typedForm } from '@/lib/core/format/offset-zone';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import type { PolicyInput } from '@/lib/table-backups/policies/policy-input';
@@ -60,19 +56,9 @@ const defaults = ({ nodes, directory }: PolicyChoices, name: string, timeZone: s
   offsiteTargetId: '',
 });
 
-/** A suggested directory follows the node, because a container mounts only its own installation. */
-function onNode(
-  { nodes }: PolicyChoices,
-  { directory }: PolicyInput,
-  nodeAlias: string,
-): Partial<PolicyInput> {
-  const isSuggested = nodes.some((node) => node.directory === directory);
-  const own = nodes.find(({ alias }) => alias === nodeAlias)?.directory;
-  return { nodeAlias, directory: isSuggested && own ? own : directory };
-}
-
 const editTitle = { en: 'Edit backup policy', zh: '编辑备份策略' };
 const newTitle = { en: 'New backup policy', zh: '新建备份策略' };
+const noDatabase = { en: 'Select at least one database.', zh: '请至少选择一个数据库。' };
 
 const directoryHelp = {
   en: 'The directory needs space for two full backups of the tables, plus later incremental backups. A separate disk is best. For a node in a container, the directory must be mounted.',
@@ -87,47 +73,34 @@ const includeSettingsLabel = {
 export default function PolicyDialog({ clusterId, row, name = '', choices, onClose }: Props) {
   const t = useT();
   const zone = typedForm(useZone());
-  const [policy, setPolicy] = useState(row?.settings ?? defaults(choices, name, zone));
-  const [selection, setSelection] = useState(policy.selection.length > 0 ? policy.selection : undefined);
-  const set = (change: Partial<PolicyInput>) => setPolicy((before) => ({ ...before, ...change }));
-  const update = useSave('updateBackupPolicy', row && savedPolicy(row.settings, choices.offsiteTargets));
-  const save = (input: PolicyInput) =>
-    row
-      ? update({ clusterId, policyId: row.id, ...input })
-      : send('createBackupPolicy', { clusterId, ...input });
-  const { run, busy, error } = useAction(orRequest(save), {
+  const first = row?.settings ?? defaults(choices, name, zone);
+  const form = useRequestForm(row ? 'updateBackupPolicy' : 'createBackupPolicy', {
+    values: { ...first, selection: first.selection.length > 0 ? first.selection : null },
+    input: (values) => ({ ...values, selection: values.selection ?? [], clusterId, policyId: row?.id }),
+    read: row && savedPolicy(row.settings, choices.offsiteTargets),
+    check: ({ selection }) => ({ selection: selection?.length === 0 && noDatabase }),
     done: onClose,
     success: { en: 'Policy saved', zh: '策略已保存' },
   });
-  const text = (field: 'name' | 'directory' | 'nodeAlias' | 'offsiteTargetId') => ({
-    value: policy[field],
-    field,
-    onChange: (event: { target: { value: string } }) => set({ [field]: event.target.value }),
-  });
+  const policy = form.values;
+  // A suggested directory follows the node, because a container mounts only its own installation.
+  const chooseNode = (nodeAlias: string): void => {
+    const isSuggested = choices.nodes.some(({ directory }) => directory === policy.directory);
+    const own = choices.nodes.find(({ alias }) => alias === nodeAlias)?.directory;
+    form.set({ nodeAlias, ...(isSuggested && own && { directory: own }) });
+  };
   return (
     <Dialog open wide onClose={onClose} title={t(row ? editTitle : newTitle)}>
-      <Form onSubmit={() => run({ ...policy, selection: selection ?? [] })}>
-        <TextField
-          required
-          maxLength={60}
-          className="max-w-xs"
-          label={t({ en: 'Name', zh: '名称' })}
-          {...text('name')}
-        />
-        <SelectionField databases={choices.databases} value={selection} onChange={setSelection} />
-        <CheckboxField
-          small
-          checked={policy.includeSettings}
-          onChange={(includeSettings) => set({ includeSettings })}
-        >
-          {t(includeSettingsLabel)}
-        </CheckboxField>
+      <ActionForm form={form} onClose={onClose}>
+        <TextField {...form.field('name')} required className="max-w-xs" label={{ en: 'Name', zh: '名称' }} />
+        <SelectionField {...form.field('selection')} databases={choices.databases} />
+        <CheckboxField {...form.box('includeSettings')} small label={includeSettingsLabel} />
         <div className="grid grid-cols-3 gap-x-4 gap-y-3">
           <SelectField
+            {...form.field('nodeAlias')}
             required
-            label={t({ en: 'Data node', zh: '数据节点' })}
-            {...text('nodeAlias')}
-            onChange={({ target }) => set(onNode(choices, policy, target.value))}
+            label={{ en: 'Data node', zh: '数据节点' }}
+            onChange={({ target }) => chooseNode(target.value)}
           >
             {choices.nodes.some(({ alias }) => alias === policy.nodeAlias) ? null : (
               <option value={policy.nodeAlias}>–</option>
@@ -140,18 +113,12 @@ export default function PolicyDialog({ clusterId, row, name = '', choices, onClo
             mono
             required
             className="col-span-2"
-            label={t({ en: 'Directory on the node’s host', zh: '该节点主机上的目录' })}
-            help={t(directoryHelp)}
-            {...text('directory')}
+            label={{ en: 'Directory on the node’s host', zh: '该节点主机上的目录' }}
+            help={directoryHelp}
+            {...form.field('directory')}
           />
-          <ScheduleField
-            labels={backupLabels}
-            value={policy.cron}
-            timeZone={policy.timeZone}
-            field="cron"
-            onChange={(cron) => set({ cron })}
-          />
-          <ZoneField value={policy.timeZone} onChange={(timeZone) => set({ timeZone })} />
+          <ScheduleField {...form.field('cron')} labels={backupLabels} timeZone={policy.timeZone} />
+          <ZoneField {...form.field('timeZone')} />
           <p className="col-span-3 -mt-2 text-sm text-muted">
             {t({
               en: 'A backup briefly blocks writes, so clients must retry failed writes. Choose a time outside trading hours and data imports.',
@@ -159,46 +126,18 @@ export default function PolicyDialog({ clusterId, row, name = '', choices, onClo
             })}
           </p>
           {retention.map(([field, label]) => (
-            <TextField
-              key={field}
-              type="number"
-              min={0}
-              required
-              label={t(label)}
-              field={field}
-              defaultValue={policy[field]}
-              onChange={(event) => set({ [field]: Number(event.target.value) })}
-            />
+            <NumberField key={field} {...form.field(field)} required label={label} />
           ))}
-          <ScheduleField
-            labels={drillLabels}
-            value={policy.drillCron}
-            timeZone={policy.timeZone}
-            field="drillCron"
-            onChange={(drillCron) => set({ drillCron })}
-          />
-          <SelectField label={t({ en: 'Off-site copy', zh: '异地副本' })} {...text('offsiteTargetId')}>
+          <ScheduleField {...form.field('drillCron')} labels={drillLabels} timeZone={policy.timeZone} />
+          <SelectField label={{ en: 'Off-site copy', zh: '异地副本' }} {...form.field('offsiteTargetId')}>
             <option value="">{t({ en: 'None', zh: '无' })}</option>
             <NamedOptions of={choices.offsiteTargets} />
           </SelectField>
         </div>
-        <CheckboxField small checked={!policy.enabled} onChange={(paused) => set({ enabled: !paused })}>
+        <CheckboxField small checked={!policy.enabled} onChange={(paused) => form.set({ enabled: !paused })}>
           {t({ en: 'Pause this policy', zh: '暂停该策略' })}
         </CheckboxField>
-        <DialogFooter onClose={onClose} error={error}>
-          <Button
-            type="submit"
-            kind="primary"
-            busy={busy}
-            blocked={
-              selection?.length === 0 &&
-              t({ en: 'Select at least one database.', zh: '请至少选择一个数据库。' })
-            }
-          >
-            {t({ en: 'Save', zh: '保存' })}
-          </Button>
-        </DialogFooter>
-      </Form>
+      </ActionForm>
     </Dialog>
   );
 }

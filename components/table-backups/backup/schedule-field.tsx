@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { DateField } from '@/components/form/date-field';
+import type { Fields } from '@/components/form/use-fields';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Time } from '@/components/ui/time';
 import { zoneProblem } from '@/lib/core/format/typed-zone';
@@ -10,32 +11,34 @@ import type { Text } from '@/lib/core/text';
 import { nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
 import { cronOf, onDemand, type Preset, presetOf, presets } from './schedule';
 
-interface Props {
+interface Props extends ReturnType<Fields<{ cron: string }>['field']> {
   labels: { schedule: Text; time: Text; cron: Text };
-  value: string;
   timeZone: string;
-  /** The schedule's key in the request. */
-  field: string;
-  onChange: (cron: string) => void;
 }
 
 type Mode = Preset | 'none' | 'cron';
 
+function choiceOf(cron: string): { cron: string; mode: Mode; time: string } {
+  const { preset, time = '04:00' } = presetOf(cron) ?? {};
+  return { cron, mode: preset ?? (cron ? 'cron' : 'none'), time };
+}
+
 /** Two cells of a grid: how often, and then the time of day or a cron expression. */
-export function ScheduleField({ labels, value, timeZone, field, onChange }: Props) {
+export function ScheduleField({ labels, value, timeZone, onChange, ...named }: Props) {
   const t = useT();
-  const [mode, setMode] = useState<Mode>(presetOf(value)?.preset ?? (value ? 'cron' : 'none'));
-  const [time, setTime] = useState(presetOf(value)?.time ?? '04:00');
-  const choose = (chosen: Mode) => {
-    setMode(chosen);
-    if (chosen === 'none') onChange('');
-    else onChange(chosen === 'cron' ? value || cronOf('daily', time) : cronOf(chosen, time));
+  const [chosen, setChosen] = useState(choiceOf(value));
+  // The form may have started over with another schedule.
+  const { mode, time } = chosen.cron === value ? chosen : choiceOf(value);
+  const change = (to: Mode, at: string, typed = value || cronOf('daily', at)) => {
+    const cron = to === 'none' ? '' : to === 'cron' ? typed : cronOf(to, at);
+    setChosen({ cron, mode: to, time: at });
+    onChange(cron);
   };
   const next = zoneProblem(timeZone) ? null : nextOccurrence(value, timeZone, new Date());
   return (
     <>
       <SelectField
-        label={t(labels.schedule)}
+        label={labels.schedule}
         help={
           next && (
             <>
@@ -45,7 +48,7 @@ export function ScheduleField({ labels, value, timeZone, field, onChange }: Prop
           )
         }
         value={mode}
-        onChange={(event) => choose(event.target.value as Mode)}
+        onChange={(event) => change(event.target.value as Mode, time)}
       >
         {Object.entries(presets).map(([preset, { text }]) => (
           <option key={preset} value={preset}>
@@ -60,24 +63,21 @@ export function ScheduleField({ labels, value, timeZone, field, onChange }: Prop
         <TextField
           mono
           required
-          label={t(labels.cron)}
-          help={t({ en: 'Minute, hour, day, month, weekday.', zh: '依次为分、时、日、月、星期。' })}
-          field={field}
+          label={labels.cron}
+          help={{ en: 'Minute, hour, day, month, weekday.', zh: '依次为分、时、日、月、星期。' }}
+          {...named}
           value={value}
-          onChange={(event) => onChange(event.target.value)}
+          onChange={(event) => change(mode, time, event.target.value)}
         />
       ) : null}
       {mode !== 'none' && mode !== 'cron' ? (
         <DateField
           kind="time"
-          field={field}
+          {...named}
           required
-          label={t(labels.time)}
+          label={labels.time}
           value={time}
-          onChange={(typed) => {
-            setTime(typed);
-            onChange(cronOf(mode, typed));
-          }}
+          onChange={(typed) => change(mode, typed)}
         />
       ) : null}
     </>

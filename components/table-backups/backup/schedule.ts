@@ -21,8 +21,9 @@ export function presetOf(cron: string): { preset: Preset; time: string } | undef
     : undefined;
 }
 
+/** A time that is empty or mistyped gives an invalid expression, never midnight. */
 export function cronOf(preset: Preset, time: string): string {
-  const [hour = 0, minute = 0] = time.split(':').map(Number);
+  const [, hour = 'HH', minute = 'MM'] = /^0?(\d\d?):0?(\d\d?)$/.exec(time) ?? [];
   return `${minute} ${hour} ${presets[preset].days}`;
 }
 

@@ -1,16 +1,17 @@
 'use client';
 
-import { CheckboxField } from '@/components/ui/field';
+import type { Fields } from '@/components/form/use-fields';
+import { CheckboxField, FieldGroup } from '@/components/ui/field';
 import { Radios } from '@/components/ui/radios';
 import { useT } from '@/lib/core/i18n/client';
 import type { PolicyChoices } from '@/lib/table-backups/policies/view';
 import type { Selection } from '@/lib/table-backups/restore-points/selection';
 
-interface Props {
+interface Props extends ReturnType<Fields<{ selection: null }>['group']> {
   databases: PolicyChoices['databases'];
-  /** Undefined means all databases. */
-  value: Selection | undefined;
-  onChange: (value: Selection | undefined) => void;
+  /** Null means all databases. */
+  value: Selection | null;
+  onChange: (value: Selection | null) => void;
 }
 
 const scopes = {
@@ -18,7 +19,7 @@ const scopes = {
   some: { en: 'Selected databases or tables', zh: '指定的数据库或表' },
 };
 
-export function SelectionField({ databases, value, onChange }: Props) {
+export function SelectionField({ databases, value, onChange, ...named }: Props) {
   const t = useT();
   // Selected items that were dropped stay listed, so that they can be deselected.
   const paths = [
@@ -72,13 +73,12 @@ export function SelectionField({ databases, value, onChange }: Props) {
     );
   };
   return (
-    <fieldset className="flex flex-col gap-1">
-      <legend className="mb-1 font-medium">{t({ en: 'What to back up', zh: '备份范围' })}</legend>
+    <FieldGroup {...named} label={{ en: 'What to back up', zh: '备份范围' }}>
       <Radios
         name="scope"
         words={scopes}
         value={value ? 'some' : 'all'}
-        onChange={(scope) => onChange(scope === 'all' ? undefined : [])}
+        onChange={(scope) => onChange(scope === 'all' ? null : [])}
       />
       {value ? (
         <ul className="flex max-h-56 flex-col gap-1 overflow-auto rounded border border-line p-2">
@@ -90,6 +90,6 @@ export function SelectionField({ databases, value, onChange }: Props) {
           ) : null}
         </ul>
       ) : null}
-    </fieldset>
+    </FieldGroup>
   );
 }

@@ -1,6 +1,7 @@
 'use client';
 
 import { useEffect, useState } from 'react';
+import { renderPage } from '@/components/form/outdate';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -78,7 +79,8 @@ interface Props {
 
 export function ComparisonPanel({ clusterId, progress: { comparison, restore, keptUsers } }: Props) {
   const t = useT();
-  const { run, busy, error } = useAction('compareServerMove');
+  // Without waiting for the stream, so that the previous result never looks like the new one.
+  const { run, busy, error } = useAction('compareServerMove', { done: renderPage });
   return (
     <Panel
       title={t({ en: '3. Compare both sides', zh: '3. 比对两端' })}

@@ -1,12 +1,11 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Estimate } from '@/components/table-backups/backup/backup-dialog';
 import { RestorePreview } from '@/components/table-backups/restore/restore-preview';
-import { ReaderFields } from '@/components/table-backups/restore/source-fields';
-import { given } from '@/components/table-backups/restore/use-choices';
+import { given, ReaderFields } from '@/components/table-backups/restore/source-fields';
 import { useT } from '@/lib/core/i18n/client';
 import type { MoveTarget } from '@/lib/table-backups/move/view';
 
@@ -19,12 +18,12 @@ interface Props {
 
 export default function CopyDialog({ step, clusterId, target, onClose }: Props) {
   const t = useT();
-  const [reader, setReader] = useState({ nodeAlias: '', directory: '' });
+  const form = useFields({ nodeAlias: '', directory: '' });
   const input = useSettled({
     clusterId: target.id,
     sourceClusterId: clusterId,
-    nodeAlias: given(reader.nodeAlias),
-    directory: given(reader.directory),
+    nodeAlias: given(form.values.nodeAlias),
+    directory: given(form.values.directory),
   });
   if (step === 'backup')
     return (
@@ -48,13 +47,8 @@ export default function CopyDialog({ step, clusterId, target, onClose }: Props) 
           ? { en: 'Restore and replace', zh: '恢复并替换' }
           : { en: 'Restore', zh: '开始恢复' }
       }
-      form={
-        <ReaderFields
-          nodes={target.dataNodes}
-          value={reader}
-          onChange={(change) => setReader({ ...reader, ...change })}
-        />
-      }
+      fields={form}
+      form={<ReaderFields nodes={target.dataNodes} form={form} />}
       onClose={onClose}
     >
       {(shown) => shown && <RestorePreview {...shown} />}

@@ -1,7 +1,6 @@
 'use client';
 
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
@@ -18,11 +17,9 @@ interface Props {
   mayDeploy: boolean;
 }
 
-export function TargetForm({ clusterId, targets, directory: suggested, mayDeploy }: Props) {
+export function TargetForm({ clusterId, targets, directory, mayDeploy }: Props) {
   const t = useT();
-  const [targetClusterId, setTarget] = useState('');
-  const [directory, setDirectory] = useState(suggested);
-  const { run, busy, error } = useAction('setUpServerMove');
+  const form = useRequestForm('setUpServerMove', { values: { clusterId, targetClusterId: '', directory } });
   const deploy = mayDeploy ? (
     <Link className={buttonClass()} href="/clusters/new">
       {t({ en: 'Deploy a cluster', zh: '部署集群' })}
@@ -37,37 +34,34 @@ export function TargetForm({ clusterId, targets, directory: suggested, mayDeploy
         })}
       </Notice>
     );
-  const choose = t({ en: 'Choose a cluster', zh: '请选择集群' });
   return (
-    <Form onSubmit={() => run({ clusterId, targetClusterId, directory })}>
+    <Form form={form}>
       <div className="grid gap-3 md:grid-cols-2">
         <SelectField
-          label={t({ en: 'Target cluster', zh: '目标集群' })}
-          help={t({
+          label={{ en: 'Target cluster', zh: '目标集群' }}
+          help={{
             en: 'It must run the same DolphinDB version or a newer one.',
             zh: '其 DolphinDB 版本不能低于该单节点。',
-          })}
-          value={targetClusterId}
-          onChange={(event) => setTarget(event.target.value)}
+          }}
+          required
+          {...form.field('targetClusterId')}
         >
-          <option value="">{choose}</option>
+          <option value="">{t({ en: 'Choose a cluster', zh: '请选择集群' })}</option>
           <NamedOptions of={targets} />
         </SelectField>
         <TextField
           mono
-          label={t({ en: 'Backup directory', zh: '备份目录' })}
-          help={t({
+          label={{ en: 'Backup directory', zh: '备份目录' }}
+          help={{
             en: 'On this server’s host. It does not need to be shared.',
             zh: '位于该单节点所在主机，无需共享。',
-          })}
-          field="directory"
-          value={directory}
-          onChange={(event) => setDirectory(event.target.value)}
+          }}
+          {...form.field('directory')}
         />
       </div>
-      <ErrorNotice error={error} />
+      <ErrorNotice error={form.error} />
       <div className="flex gap-2">
-        <Button type="submit" kind="primary" busy={busy} blocked={targetClusterId ? undefined : choose}>
+        <Button type="submit" kind="primary" busy={form.busy}>
           {t({ en: 'Set up the move', zh: '创建迁移' })}
         </Button>
         {deploy}

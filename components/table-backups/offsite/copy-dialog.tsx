@@ -1,7 +1,6 @@
 'use client';
 
-import { useState } from 'react';
-import { fieldsOf } from '@/components/form/fields-of';
+import { useFields } from '@/components/form/use-fields';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { useWhen } from '@/components/ui/time';
@@ -19,18 +18,19 @@ interface Props {
 export function CopyDialog({ clusterId, points, targets, initial, onClose }: Props) {
   const t = useT();
   const when = useWhen();
-  const [draft, setDraft] = useState(initial);
-  const field = fieldsOf(draft, (change) => setDraft({ ...draft, ...change }));
+  // No value can be wrong.
+  const form = useFields(initial);
   return (
     <OperationDialog
       kind="offsite-copy"
-      input={{ clusterId, ...draft }}
+      input={{ clusterId, ...form.values }}
       title={t({ en: 'Copy a restore point off site', zh: '将恢复点复制到异地' })}
       verb={{ en: 'Copy and verify', zh: '复制并校验' }}
       onClose={onClose}
+      fields={form}
       form={
         <div className="grid grid-cols-2 gap-3">
-          <SelectField label={t({ en: 'Restore point', zh: '恢复点' })} {...field('pointId')}>
+          <SelectField label={{ en: 'Restore point', zh: '恢复点' }} {...form.field('pointId')}>
             <NamedOptions
               of={points.map(({ id, takenAt, policyName }) => ({
                 id,
@@ -38,7 +38,7 @@ export function CopyDialog({ clusterId, points, targets, initial, onClose }: Pro
               }))}
             />
           </SelectField>
-          <SelectField label={t({ en: 'Target', zh: '目标' })} {...field('targetId')}>
+          <SelectField label={{ en: 'Target', zh: '目标' }} {...form.field('targetId')}>
             <NamedOptions of={targets} />
           </SelectField>
         </div>

@@ -1,35 +1,31 @@
 'use client';
 
+import type { Fields } from '@/components/form/use-fields';
 import { CopyButton } from '@/components/ui/copy-button';
 import { CheckboxField, SelectField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { newAgeKey } from '@/lib/table-backups/offsite-storage/age-key';
+import type { TargetValues } from './target-values';
 
-export interface Encryption {
-  mode: 'off' | 'saved' | 'new' | 'import';
-  key: string;
-  /** The user has confirmed that the new key is stored outside Deck. */
-  isStored: boolean;
-}
-
-interface Props {
-  value: Encryption;
+export function EncryptionFields({
+  form,
+  hasSavedKey,
+}: {
+  form: Fields<TargetValues>;
   hasSavedKey: boolean;
-  onChange: (value: Encryption) => void;
-}
-
-export function EncryptionFields({ value, hasSavedKey, onChange }: Props) {
+}) {
   const t = useT();
-  const choose = (mode: Encryption['mode']) =>
-    onChange({ mode, key: mode === 'new' ? newAgeKey() : '', isStored: false });
+  const { encryption, encryptionKey } = form.values;
+  const choose = (mode: typeof encryption) =>
+    form.set({ encryption: mode, encryptionKey: mode === 'new' ? newAgeKey() : '', isKeyStored: false });
   return (
     <>
       <SelectField
-        label={t({ en: 'Encryption', zh: '加密' })}
-        value={value.mode}
-        onChange={(e) => choose(e.target.value as Encryption['mode'])}
+        {...form.field('encryption', encryption === 'import' ? 'encryption' : 'encryptionKey')}
+        label={{ en: 'Encryption', zh: '加密' }}
+        onChange={(e) => choose(e.target.value as typeof encryption)}
       >
         {hasSavedKey ? (
           <option value="saved">{t({ en: 'Keep the saved key', zh: '沿用已保存的密钥' })}</option>
@@ -43,17 +39,15 @@ export function EncryptionFields({ value, hasSavedKey, onChange }: Props) {
           })}
         </option>
       </SelectField>
-      {value.mode === 'import' ? (
+      {encryption === 'import' ? (
         <NewPasswordField
-          field="encryptionKey"
-          label={t({ en: 'Encryption key', zh: '加密密钥' })}
+          {...form.field('encryptionKey')}
+          label={{ en: 'Encryption key', zh: '加密密钥' }}
           required
           placeholder="AGE-SECRET-KEY-1…"
-          value={value.key}
-          onChange={(e) => onChange({ ...value, key: e.target.value })}
         />
       ) : null}
-      {value.mode === 'new' ? (
+      {encryption === 'new' ? (
         <Notice kind="warning" title={t({ en: 'Deck shows this key only once', zh: '此密钥只显示一次' })}>
           <p>
             {t({
@@ -62,16 +56,14 @@ export function EncryptionFields({ value, hasSavedKey, onChange }: Props) {
             })}
           </p>
           <p className="flex items-center gap-1">
-            <code className="break-all font-mono text-sm">{value.key}</code>
-            <CopyButton text={value.key} />
+            <code className="break-all font-mono text-sm">{encryptionKey}</code>
+            <CopyButton text={encryptionKey} />
           </p>
           <CheckboxField
+            {...form.box('isKeyStored')}
             small
-            checked={value.isStored}
-            onChange={(isStored) => onChange({ ...value, isStored })}
-          >
-            {t({ en: 'I have stored the key outside Deck', zh: '我已将密钥保存在 Deck 之外' })}
-          </CheckboxField>
+            label={{ en: 'I have stored the key outside Deck', zh: '我已将密钥保存在 Deck 之外' }}
+          />
         </Notice>
       ) : null}
     </>

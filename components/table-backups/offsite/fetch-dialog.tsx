@@ -1,8 +1,9 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
+import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, Options, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { formatBytes } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
@@ -14,29 +15,26 @@ interface Props extends Pick<OffsiteView, 'dataNodes' | 'directory'> {
   onClose: () => void;
 }
 
-export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested }: Props) {
+export function FetchDialog({ clusterId, copy, dataNodes, directory, onClose }: Props) {
   const t = useT();
-  const [nodeAlias, setNodeAlias] = useState(dataNodes[0] ?? '');
-  const [directory, setDirectory] = useState(suggested.directory);
-  // Each review connects to the host, so it waits until the path has been typed.
-  const [reviewed, setReviewed] = useState(directory);
-  const [databases, setDatabases] = useState(copy.databases);
+  const form = useFields({ nodeAlias: dataNodes[0] ?? '', directory, databases: copy.databases });
+  const { databases, ...place } = form.values;
+  const input = useSettled({
+    clusterId,
+    sourceClusterId: copy.sourceClusterId,
+    copyId: copy.id,
+    ...place,
+    ...(databases.length < copy.databases.length && { databases }),
+  });
   const size = formatBytes(copy.sizeBytes);
   return (
     <OperationDialog
       kind="offsite-fetch"
-      input={{
-        clusterId,
-        sourceClusterId: copy.sourceClusterId,
-        copyId: copy.id,
-        nodeAlias,
-        directory: reviewed,
-        ...(databases.length < copy.databases.length && { databases }),
-      }}
-      aside={{ directory }}
+      input={input}
       title={t({ en: 'Fetch an off-site copy', zh: '取回异地副本' })}
       verb={{ en: 'Fetch', zh: '取回' }}
       onClose={onClose}
+      fields={form}
       form={
         <>
           <p>
@@ -46,30 +44,22 @@ export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested 
             })}
           </p>
           <div className="grid grid-cols-2 gap-3">
-            <SelectField
-              label={t({ en: 'Data node', zh: '数据节点' })}
-              value={nodeAlias}
-              onChange={(e) => setNodeAlias(e.target.value)}
-            >
+            <SelectField label={{ en: 'Data node', zh: '数据节点' }} {...form.field('nodeAlias')}>
               <Options of={dataNodes} />
             </SelectField>
             <TextField
-              field="directory"
-              label={t({ en: 'Directory on the node’s host', zh: '该节点主机上的目录' })}
+              {...form.field('directory')}
+              label={{ en: 'Directory on the node’s host', zh: '该节点主机上的目录' }}
               mono
               required
-              value={directory}
-              onChange={(e) => setDirectory(e.target.value)}
-              onBlur={() => setReviewed(directory)}
             />
           </div>
           {copy.databases.length > 1 ? (
-            <fieldset className="flex max-h-48 flex-col gap-1 overflow-y-auto">
-              <legend className="mb-1 font-medium">{t({ en: 'Databases', zh: '数据库' })}</legend>
+            <FieldGroup {...form.group('databases')} label={{ en: 'Databases', zh: '数据库' }}>
               <CheckboxField
                 small
                 checked={databases.length === copy.databases.length}
-                onChange={(all) => setDatabases(all ? copy.databases : [])}
+                onChange={(all) => form.set({ databases: all ? copy.databases : [] })}
               >
                 {t({ en: 'All databases', zh: '全部数据库' })}
               </CheckboxField>
@@ -78,12 +68,12 @@ export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested 
                   key={path}
                   small
                   checked={databases.includes(path)}
-                  onChange={() => setDatabases(toggled(databases, path))}
+                  onChange={() => form.set({ databases: toggled(databases, path) })}
                 >
                   <span className="break-all font-mono text-sm">{path}</span>
                 </CheckboxField>
               ))}
-            </fieldset>
+            </FieldGroup>
           ) : null}
         </>
       }

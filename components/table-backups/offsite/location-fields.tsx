@@ -1,49 +1,40 @@
 'use client';
 
-import { fieldsOf } from '@/components/form/fields-of';
+import type { Fields } from '@/components/form/use-fields';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
 import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
-import { useT } from '@/lib/core/i18n/client';
-
-export const blankLocation = {
-  kind: 's3' as 's3' | 'host',
-  endpoint: '',
-  region: '',
-  bucket: '',
-  prefix: '',
-  pathStyle: true,
-  accessKey: '',
-  secretKey: '',
-  hostId: '',
-  directory: '',
-};
-
-type Draft = typeof blankLocation;
+import type { TargetValues } from './target-values';
 
 interface Props {
-  draft: Draft;
+  form: Fields<TargetValues>;
   hosts: { id: string; name: string }[];
   hasSavedSecret: boolean;
-  set: (change: Partial<Draft>) => void;
 }
 
+/** These providers want the bucket in the host name. */
+const HOSTED = /\.(aliyuncs|myqcloud|myhuaweicloud|amazonaws|i?volces)\.com\b/i;
+
 /** Where a target is, and the keys for it. */
-export function LocationFields({ draft, hosts, hasSavedSecret, set }: Props) {
-  const t = useT();
-  const field = fieldsOf(draft, set);
-  return draft.kind === 'host' ? (
+export function LocationFields({ form, hosts, hasSavedSecret }: Props) {
+  const { kind, endpoint } = form.values.location;
+  const setEndpoint = (typed: string): void => {
+    const isHosted = HOSTED.test(typed);
+    if (isHosted !== HOSTED.test(endpoint)) form.box('location.pathStyle').onChange(!isHosted);
+    form.field('location.endpoint').onChange(typed);
+  };
+  return kind === 'host' ? (
     <>
-      <SelectField label={t({ en: 'Host', zh: '主机' })} required {...field('hostId')}>
+      <SelectField label={{ en: 'Host', zh: '主机' }} required {...form.field('location.hostId')}>
         <NamedOptions of={hosts} />
       </SelectField>
-      <NewHostButton onAdded={([{ id }]) => set({ hostId: id })} />
+      <NewHostButton onAdded={([{ id }]) => form.field('location.hostId').onChange(id)} />
       <TextField
-        label={t({ en: 'Directory', zh: '目录' })}
+        label={{ en: 'Directory', zh: '目录' }}
         mono
         required
         placeholder="/data/backups"
-        {...field('directory')}
+        {...form.field('location.directory')}
       />
     </>
   ) : (
@@ -51,49 +42,55 @@ export function LocationFields({ draft, hosts, hasSavedSecret, set }: Props) {
       <TextField
         label="Endpoint"
         help={
-          /^\s*http:/i.test(draft.endpoint)
-            ? t({
-                en: 'With http://, your backups travel unencrypted.',
-                zh: '使用 http:// 时，备份数据以明文传输。',
-              })
-            : undefined
+          /^http:/i.test(endpoint) && {
+            en: 'With http://, your backups travel unencrypted.',
+            zh: '使用 http:// 时，备份数据以明文传输。',
+          }
         }
         mono
         required
         placeholder="https://s3.example.com"
-        {...field('endpoint')}
+        {...form.field('location.endpoint')}
+        onChange={({ target }) => setEndpoint(target.value)}
       />
       <div className="grid grid-cols-3 gap-3">
-        <TextField label={t({ en: 'Bucket', zh: '存储桶' })} mono required {...field('bucket')} />
-        <TextField label={t({ en: 'Prefix (optional)', zh: '前缀（可选）' })} mono {...field('prefix')} />
+        <TextField label={{ en: 'Bucket', zh: '存储桶' }} mono required {...form.field('location.bucket')} />
         <TextField
-          label={t({ en: 'Region', zh: '区域' })}
+          label={{ en: 'Prefix (optional)', zh: '前缀（可选）' }}
+          mono
+          {...form.field('location.prefix')}
+        />
+        <TextField
+          label={{ en: 'Region', zh: '区域' }}
           mono
           placeholder="us-east-1"
-          {...field('region')}
+          {...form.field('location.region')}
         />
       </div>
-      <CheckboxField small checked={draft.pathStyle} onChange={(pathStyle) => set({ pathStyle })}>
-        {t({
+      <CheckboxField
+        {...form.box('location.pathStyle')}
+        small
+        label={{
           en: 'Use path-style addressing. Most self-hosted storage needs it.',
           zh: '使用路径式寻址（path-style）。自建存储通常需要。',
-        })}
-      </CheckboxField>
+        }}
+      />
       <TextField
-        label={t({ en: 'Access key', zh: 'Access Key' })}
+        label={{ en: 'Access key', zh: 'Access Key' }}
         mono
         required
         autoComplete="off"
-        {...field('accessKey')}
+        {...form.field('location.accessKey')}
       />
       <NewPasswordField
-        label={t({ en: 'Secret key', zh: 'Secret Key' })}
+        label={{ en: 'Secret key', zh: 'Secret Key' }}
         help={
-          hasSavedSecret
-            ? t({ en: 'Leave empty to keep the current secret key.', zh: '留空则保留已保存的密钥。' })
-            : undefined
+          hasSavedSecret && {
+            en: 'Leave empty to keep the current secret key.',
+            zh: '留空则保留已保存的密钥。',
+          }
         }
-        {...field('secretKey')}
+        {...form.field('secretKey')}
       />
     </>
   );

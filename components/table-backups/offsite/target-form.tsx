@@ -1,151 +1,129 @@
 'use client';
 
 import { useState } from 'react';
-import { fieldsOf } from '@/components/form/fields-of';
-import { send, useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { NumberField } from '@/components/form/number-field';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
+import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { newAgeKey } from '@/lib/table-backups/offsite-storage/age-key';
 import { savedTarget } from '@/lib/table-backups/offsite-storage/saved-target';
 import type { TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
-import { ClusterFields } from './cluster-fields';
-import { type Encryption, EncryptionFields } from './encryption-fields';
-import { blankLocation, LocationFields } from './location-fields';
+import { EncryptionFields } from './encryption-fields';
+import { LocationFields } from './location-fields';
+import { type TargetChoices, type TargetValues, targetValues } from './target-values';
 
-export interface TargetChoices {
-  hosts: { id: string; name: string }[];
-  clusters: { id: string; name: string }[];
-}
+const noCluster = {
+  en: 'Select at least one cluster, or allow all.',
+  zh: '请至少选择一个集群，或允许所有集群使用。',
+};
+const notStored = { en: 'Confirm that you have stored the key.', zh: '请先确认已保存密钥。' };
 
-/** These providers want the bucket in the host name. */
-const HOSTED = /\.(aliyuncs|myqcloud|myhuaweicloud|amazonaws|i?volces)\.com\b/i;
+const inputOf = ({ encryption, encryptionKey, isKeyStored: _, ...target }: TargetValues) => ({
+  ...target,
+  ...(encryption !== 'saved' && { encryptionKey: encryption === 'off' ? null : encryptionKey }),
+});
 
-/** A new target starts with no cluster, so that the administrator names them. */
-function initialClusters(row: TargetRow | undefined, clusters: TargetChoices['clusters']): string[] | null {
-  if (row) return row.clusterIds?.filter((id) => clusters.some((each) => each.id === id)) ?? null;
-  return [];
-}
+/** A test's result holds until one of these changes. */
+const testedPart = ({ location, secretKey, encryptionKey }: TargetValues): string =>
+  JSON.stringify([location, secretKey, encryptionKey]);
 
-/** A new target starts with a new key. */
-function initialEncryption(row: TargetRow | undefined): Encryption {
-  if (row) return { mode: row.isEncrypted ? 'saved' : 'off', key: '', isStored: false };
-  return { mode: 'new', key: newAgeKey(), isStored: false };
-}
-
-export function TargetForm({
-  row,
-  hosts,
-  clusters,
-  done,
-}: TargetChoices & { row?: TargetRow; done: () => void }) {
+export function TargetForm({ row, done, ...choices }: TargetChoices & { row?: TargetRow; done: () => void }) {
   const t = useT();
-  const [draft, setDraft] = useState({
-    ...blankLocation,
-    hostId: hosts[0]?.id ?? '',
-    name: row?.name ?? '',
-    rateLimit: String(row?.rateLimit ?? ''),
-    ...row?.location,
+  const form = useRequestForm(row ? 'updateOffsiteTarget' : 'createOffsiteTarget', {
+    values: targetValues(row, choices),
+    input: (values) => ({ ...inputOf(values), targetId: row?.id as string }),
+    read: row && savedTarget(row),
+    check: ({ clusterIds, encryption, isKeyStored }) => ({
+      clusterIds: clusterIds?.length === 0 && noCluster,
+      isKeyStored: encryption === 'new' && !isKeyStored && notStored,
+    }),
+    done,
+    success: { en: 'Target saved.', zh: '目标已保存。' },
   });
-  const [encryption, setEncryption] = useState(() => initialEncryption(row));
-  const [clusterIds, setClusterIds] = useState(() => initialClusters(row, clusters));
-  /** The warnings of a test that has passed. */
-  const [notes, setNotes] = useState<Text[]>();
-  const { name, secretKey, rateLimit, ...location } = draft;
-  const input = {
-    name: name || '?',
-    secretKey,
-    clusterIds,
-    location,
-    rateLimit: rateLimit ? Number(rateLimit) : null,
-    ...(encryption.mode !== 'saved' && { encryptionKey: encryption.mode === 'off' ? null : encryption.key }),
-  };
-  const update = useSave('updateOffsiteTarget', row && savedTarget(row));
-  const save = (target: typeof input) =>
-    row
-      ? update({ targetId: row.id, ...target })
-      : send('createOffsiteTarget', { encryptionKey: null, ...target });
-  const test = (target: typeof input) =>
-    row ? send('testOffsiteTarget', { targetId: row.id, ...target }) : send('testNewOffsiteTarget', target);
-  const saving = useAction(save, { done, success: { en: 'Target saved.', zh: '目标已保存。' } });
-  const testing = useAction(test, { done: ({ warnings }) => setNotes(warnings) });
-  // Saving tests first, and stops if there is anything to read.
-  const checking = useAction(test, {
-    done: ({ warnings }) => (warnings.length > 0 ? setNotes(warnings) : saving.run(input)),
-  });
-  const failure = testing.error ?? checking.error;
-  const reset = () => {
-    for (const action of [saving, testing, checking]) action.clear();
-    setNotes(undefined);
-  };
-  const set = (change: Partial<typeof draft>) => {
-    const isHosted = HOSTED.test(change.endpoint ?? draft.endpoint);
-    setDraft({
-      ...draft,
-      ...(isHosted !== HOSTED.test(draft.endpoint) && { pathStyle: !isHosted }),
-      ...change,
-    });
-    reset();
-  };
-  const field = fieldsOf(draft, set);
-  const start = (action: Pick<typeof saving, 'run'>) => {
-    reset();
-    action.run(input);
-  };
-  const blocked =
-    (clusterIds?.length === 0 &&
-      t({
-        en: 'Select at least one cluster, or allow all.',
-        zh: '请至少选择一个集群，或允许所有集群使用。',
-      })) ||
-    (encryption.mode === 'new' &&
-      !encryption.isStored &&
-      t({ en: 'Confirm that you have stored the key.', zh: '请先确认已保存密钥。' }));
+  const [test, setTest] = useState<{ of: string; saves: boolean; warnings?: Text[] }>();
+  const testing = useAction(
+    async (saves: boolean) => {
+      const input = inputOf(form.checked());
+      const started = { of: testedPart(form.checked()), saves };
+      setTest(started);
+      const answer = row
+        ? post('testOffsiteTarget', { ...input, targetId: row.id })
+        : post('testNewOffsiteTarget', input);
+      return { ...started, ...(await answer) };
+    },
+    {
+      done(ended) {
+        setTest(ended);
+        // Saving tests first, and stops if there is anything to read.
+        if (ended.saves && ended.warnings.length === 0) form.send();
+      },
+    },
+  );
+  const isCurrent = test?.of === testedPart(form.values);
+  const notes = isCurrent ? test.warnings : undefined;
+  const failure = isCurrent ? testing.error : undefined;
+  // A wrong field cannot be saved anyway.
+  const hasFailed = failure !== undefined && !failure.fields;
+  const { clusterIds } = form.values;
   return (
-    <Form onSubmit={() => blocked || start(notes || failure || saving.error ? saving : checking)}>
+    <Form form={form} onSubmit={() => (notes || hasFailed ? form.send() : testing.run(true))}>
       <div className="grid grid-cols-2 gap-3">
-        <TextField
-          label={t({ en: 'Name', zh: '名称' })}
-          required
-          maxLength={60}
-          autoComplete="off"
-          {...field('name')}
-        />
-        <SelectField label={t({ en: 'Type', zh: '类型' })} {...field('kind')}>
+        <TextField {...form.field('name')} label={{ en: 'Name', zh: '名称' }} required autoComplete="off" />
+        <SelectField {...form.field('location.kind')} label={{ en: 'Type', zh: '类型' }}>
           <option value="s3">{t({ en: 'S3-compatible storage', zh: 'S3 兼容存储' })}</option>
           <option value="host">{t({ en: 'Another host', zh: '其他主机' })}</option>
         </SelectField>
       </div>
-      <LocationFields draft={draft} hosts={hosts} set={set} hasSavedSecret={row?.location.kind === 's3'} />
-      <TextField
-        label={t({ en: 'Rate limit in MB/s (optional)', zh: '限速（MB/s，可选）' })}
-        type="number"
-        min={0.1}
-        max={100_000}
-        step="any"
-        {...field('rateLimit')}
+      <LocationFields form={form} hosts={choices.hosts} hasSavedSecret={row?.location.kind === 's3'} />
+      <NumberField
+        {...form.field('rateLimit')}
+        label={{ en: 'Rate limit in MB/s (optional)', zh: '限速（MB/s，可选）' }}
+        decimal
+        empty="null"
       />
-      <ClusterFields clusters={clusters} value={clusterIds} onChange={setClusterIds} />
-      <EncryptionFields
-        value={encryption}
-        hasSavedKey={row?.isEncrypted ?? false}
-        onChange={(value) => {
-          if (value.key !== encryption.key) reset();
-          setEncryption(value);
-        }}
-      />
-      <ErrorNotice error={saving.error ?? failure} />
-      <TestResult notes={notes} hasFailed={failure !== undefined} />
+      <SelectField
+        label={{ en: 'Used by', zh: '可用集群' }}
+        value={clusterIds ? 'selected' : 'all'}
+        onChange={({ target }) => form.set({ clusterIds: target.value === 'all' ? null : [] })}
+      >
+        {choices.clusters.length > 0 || clusterIds ? (
+          <option value="selected">{t({ en: 'Selected clusters only', zh: '仅限指定集群' })}</option>
+        ) : null}
+        <option value="all">
+          {t({ en: 'All clusters, including future ones', zh: '所有集群（包括今后添加的）' })}
+        </option>
+      </SelectField>
+      {clusterIds ? (
+        <FieldGroup
+          {...form.group('clusterIds')}
+          label={{ en: 'Selected clusters', zh: '指定集群' }}
+          hidesLabel
+        >
+          {choices.clusters.map(({ id, name }) => (
+            <CheckboxField
+              key={id}
+              label={name}
+              checked={clusterIds.includes(id)}
+              onChange={() => form.set({ clusterIds: toggled(clusterIds, id) })}
+            />
+          ))}
+        </FieldGroup>
+      ) : null}
+      <EncryptionFields form={form} hasSavedKey={row?.isEncrypted ?? false} />
+      <ErrorNotice error={form.error ?? failure} />
+      <TestResult notes={notes} hasFailed={hasFailed} />
       <div className="flex gap-2">
-        <Button type="submit" kind="primary" busy={saving.busy || checking.busy} blocked={blocked}>
-          {t(failure || notes?.length ? { en: 'Save anyway', zh: '仍然保存' } : { en: 'Save', zh: '保存' })}
+        <Button type="submit" kind="primary" busy={form.busy || (testing.busy && test?.saves)}>
+          {t(hasFailed || notes?.length ? { en: 'Save anyway', zh: '仍然保存' } : { en: 'Save', zh: '保存' })}
         </Button>
-        <Button busy={testing.busy} onClick={() => start(testing)}>
+        <Button busy={testing.busy && !test?.saves} onClick={() => form.ifValid(() => testing.run(false))}>
           {t({ en: 'Test', zh: '测试' })}
         </Button>
       </div>

@@ -3,7 +3,8 @@
 import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send, useAction } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -15,7 +16,8 @@ import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { ScanResult } from '@/lib/table-backups/offsite-storage/copies';
 import type { TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
-import { type TargetChoices, TargetForm } from './target-form';
+import { TargetForm } from './target-form';
+import type { TargetChoices } from './target-values';
 
 interface Props extends TargetChoices {
   rows: TargetRow[];
@@ -131,11 +133,17 @@ export function TargetsPanel({ rows, ...choices }: Props) {
         onClose={close}
         title={t(editing?.row ? { en: 'Edit target', zh: '编辑目标' } : addLabel)}
       >
-        {editing ? <TargetForm {...choices} row={editing.row} done={close} /> : null}
+        {editing ? (
+          <TargetForm
+            {...choices}
+            row={rows.find(({ id }) => id === editing.row?.id) ?? editing.row}
+            done={close}
+          />
+        ) : null}
       </Dialog>
       <RemoveDialog
         row={removing}
-        remove={({ id }) => send('deleteOffsiteTarget', { targetId: id })}
+        remove={({ id }) => post('deleteOffsiteTarget', { targetId: id })}
         onClose={() => setRemoving(undefined)}
         title={{ en: 'Remove target', zh: '删除目标' }}
         success={{ en: 'Target removed.', zh: '目标已删除。' }}

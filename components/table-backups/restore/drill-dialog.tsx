@@ -1,20 +1,27 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
-import { ALL_DATABASES, chosenDatabase, DatabaseField, ReaderFields, TakenAt } from './source-fields';
-import { given, type PointDialogProps, useChoices } from './use-choices';
+import {
+  ALL_DATABASES,
+  chosenDatabase,
+  DatabaseField,
+  given,
+  type PointDialogProps,
+  ReaderFields,
+  TakenAt,
+} from './source-fields';
 
 /** Starts a restore drill. Mount it to open it. */
-export default function DrillDialog(props: PointDialogProps) {
+export default function DrillDialog({ clusterId, pointId, onClose }: PointDialogProps) {
   const t = useT();
-  const { clusterId, pointId, onClose } = props;
-  const { choices, error } = useChoices(props);
-  const [draft, setDraft] = useState({ database: ALL_DATABASES, nodeAlias: '', directory: '' });
-  const set = (change: Partial<typeof draft>) => setDraft({ ...draft, ...change });
+  const { data: choices, error } = useRequest('getRestoreChoices', { clusterId, pointId });
+  const form = useFields({ database: ALL_DATABASES, nodeAlias: '', directory: '' });
+  const draft = form.values;
   const input = useSettled({
     clusterId,
     pointId,
@@ -29,23 +36,19 @@ export default function DrillDialog(props: PointDialogProps) {
       title={t({ en: 'Run a restore drill', zh: '恢复演练' })}
       verb={{ en: 'Start the drill', zh: '开始演练' }}
       onClose={onClose}
+      fields={form}
       form={
         choices ? (
           <>
             <TakenAt choices={choices} />
-            <DatabaseField
-              choices={choices}
-              value={draft.database}
-              onChange={(database) => set({ database })}
-            />
+            <DatabaseField {...form.field('database')} choices={choices} />
             <ReaderFields
               nodes={choices.clusters.find(({ id }) => id === clusterId)?.dataNodes ?? []}
-              value={draft}
-              onChange={set}
+              form={form}
             />
           </>
         ) : (
-          <ErrorNotice error={error} />
+          <ErrorNotice error={error ? shownError(error) : undefined} />
         )
       }
     />

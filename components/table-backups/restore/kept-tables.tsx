@@ -1,8 +1,7 @@
 'use client';
 
-import { useState } from 'react';
-import { Button } from '@/components/ui/button';
-import { lazily } from '@/components/ui/lazily';
+import { shownError, useRequest } from '@/components/form/use-request';
+import { OperationButton } from '@/components/table-backups/operation-button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
@@ -11,16 +10,12 @@ import { Time } from '@/components/ui/time';
 import { formatBytes } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
 import { tablePath } from '@/lib/workspace/data/address';
-import type { KeptTable } from '@/lib/workspace/data/types';
-import { useKeptTables } from './use-kept-tables';
-
-const DropKeptDialog = lazily(() => import('./drop-kept-dialog'));
 
 /** The tables that restores have kept or left behind. Shows nothing if there are none. */
 export function KeptTables({ clusterId, mayOperate }: { clusterId: string; mayOperate: boolean }) {
   const t = useT();
-  const [dropping, setDropping] = useState<KeptTable>();
-  const data = useKeptTables(clusterId);
+  const { data: kept, error } = useRequest('getKeptTables', { clusterId });
+  const data = error ? { tables: [], problem: shownError(error).text } : kept;
   const list = useShortList(data?.tables ?? [], { size: 5 });
   if (!data || (data.tables.length === 0 && !data.problem)) return null;
   const title = t({ en: 'Tables left by restores', zh: '恢复留下的表' });
@@ -69,9 +64,14 @@ export function KeptTables({ clusterId, mayOperate }: { clusterId: string; mayOp
               </Td>
               {mayOperate ? (
                 <Td>
-                  <Button small onClick={() => setDropping(table)}>
-                    {t({ en: 'Drop…', zh: '删除表…' })}
-                  </Button>
+                  <OperationButton
+                    label={{ en: 'Drop…', zh: '删除表…' }}
+                    kind="drop-kept-table"
+                    input={{ clusterId, database: table.database, table: table.name }}
+                    title={{ en: `Drop ${table.name}?`, zh: `删除表 ${table.name}？` }}
+                    verb={{ en: 'Drop the table', zh: '删除表' }}
+                    danger
+                  />
                 </Td>
               ) : null}
             </tr>
@@ -79,9 +79,6 @@ export function KeptTables({ clusterId, mayOperate }: { clusterId: string; mayOp
         </Table>
       ) : null}
       {list.footer}
-      {dropping ? (
-        <DropKeptDialog clusterId={clusterId} table={dropping} onClose={() => setDropping(undefined)} />
-      ) : null}
     </Panel>
   );
 }

@@ -1,10 +1,8 @@
 'use client';
 
-import { useState } from 'react';
+import { OperationButton } from '@/components/table-backups/operation-button';
 import { Badge, type Tone } from '@/components/ui/badge';
-import { Button } from '@/components/ui/button';
 import { FoldRow } from '@/components/ui/fold-row';
-import { lazily } from '@/components/ui/lazily';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
@@ -12,8 +10,6 @@ import { Time } from '@/components/ui/time';
 import { CHECKS, type CheckResult, checks, type Rehearsal } from '@/lib/cluster/compatibility/rehearsal';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
-
-const RehearseDialog = lazily(() => import('./rehearse-dialog'));
 
 /** In the order in which rows are listed. */
 const states: Record<CheckResult['state'], [Tone, Text]> = {
@@ -59,12 +55,15 @@ type Props = Omit<Rehearsal, 'scratch'> & { clusterId: string; mayRehearse: bool
 /** The result of the last rehearsal, with the button to repeat it. */
 export function RehearsalPanel({ clusterId, result, incomplete, mayRehearse }: Props) {
   const t = useT();
-  const [open, setOpen] = useState(false);
   const title = t({ en: 'Backup rehearsal', zh: '备份预演' });
   const actions = mayRehearse ? (
-    <Button small onClick={() => setOpen(true)}>
-      {t({ en: 'Rehearse…', zh: '预演…' })}
-    </Button>
+    <OperationButton
+      label={{ en: 'Rehearse…', zh: '预演…' }}
+      kind="rehearse"
+      input={{ clusterId }}
+      title={{ en: 'Rehearse backup and restore?', zh: '预演备份与恢复？' }}
+      verb={{ en: 'Rehearse', zh: '预演' }}
+    />
   ) : null;
   return (
     <Panel title={title} actions={actions}>
@@ -114,7 +113,6 @@ export function RehearsalPanel({ clusterId, result, incomplete, mayRehearse }: P
           </Table>
         ) : null}
       </FoldRow>
-      {open ? <RehearseDialog clusterId={clusterId} onClose={() => setOpen(false)} /> : null}
     </Panel>
   );
 }

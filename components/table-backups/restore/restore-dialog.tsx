@@ -1,6 +1,7 @@
 'use client';
 
-import { useState } from 'react';
+import { type Fields, useFields } from '@/components/form/use-fields';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -9,8 +10,14 @@ import { useT } from '@/lib/core/i18n/client';
 import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
 import type { RestoreInput } from '@/lib/table-backups/restore/input';
 import { RestorePreview } from './restore-preview';
-import { chosenDatabase, DatabaseField, ReaderFields, TakenAt } from './source-fields';
-import { given, type PointDialogProps, useChoices } from './use-choices';
+import {
+  chosenDatabase,
+  DatabaseField,
+  given,
+  type PointDialogProps,
+  ReaderFields,
+  TakenAt,
+} from './source-fields';
 
 const ofTable = { table: '', partitions: '', newTable: '' };
 const ofDatabase = { ...ofTable, database: '', newDatabase: '' };
@@ -55,23 +62,10 @@ function toInput(draft: Draft, { clusterId, pointId, part }: Props): RestoreInpu
   };
 }
 
-function Fields({
-  choices,
-  draft,
-  set,
-}: {
-  choices: RestoreChoices;
-  draft: Draft;
-  set: (change: Partial<Draft>) => void;
-}) {
+function RestoreFields({ choices, form }: { choices: RestoreChoices; form: Fields<Draft> }) {
   const t = useT();
-  const { table, clusterId } = draft;
-  const database = chosenDatabase(draft.database);
-  const text = (name: 'partitions' | 'newDatabase' | 'newTable') => ({
-    mono: true,
-    value: draft[name],
-    onChange: (event: { target: { value: string } }) => set({ [name]: event.target.value }),
-  });
+  const { table, clusterId } = form.values;
+  const database = chosenDatabase(form.values.database);
   return (
     <>
       <TakenAt choices={choices} />
@@ -79,14 +73,14 @@ function Fields({
         <div className="flex flex-col gap-3">
           <DatabaseField
             choices={choices}
-            value={draft.database}
-            onChange={(path) => set({ ...ofDatabase, database: path })}
+            {...form.field('database')}
+            onChange={(event) => form.set({ ...ofDatabase, database: event.target.value })}
           />
           {database ? (
             <SelectField
-              label={t({ en: 'Table', zh: '表' })}
-              value={table}
-              onChange={(event) => set({ ...ofTable, table: event.target.value })}
+              label={{ en: 'Table', zh: '表' }}
+              {...form.field('table')}
+              onChange={(event) => form.set({ ...ofTable, table: event.target.value })}
             >
               <option value="">{t({ en: 'All tables', zh: '全部表' })}</option>
               <Options of={choices.databases.find(({ path }) => path === database)?.tables ?? []} />
@@ -94,74 +88,74 @@ function Fields({
           ) : null}
           {table ? (
             <TextField
-              label={t({ en: 'Partitions', zh: '分区' })}
+              label={{ en: 'Partitions', zh: '分区' }}
               placeholder={t({ en: 'All partitions', zh: '全部分区' })}
-              help={t({ en: 'For example: 2024.01.05, 202402*', zh: '例如：2024.01.05, 202402*' })}
-              field="partitions"
-              {...text('partitions')}
+              help={{ en: 'For example: 2024.01.05, 202402*', zh: '例如：2024.01.05, 202402*' }}
+              mono
+              {...form.field('partitions')}
             />
           ) : null}
         </div>
         <div className="flex flex-col gap-3">
           <SelectField
-            label={t({ en: 'Target cluster', zh: '目标集群' })}
-            value={clusterId}
-            onChange={(event) => set({ ...ofCluster, clusterId: event.target.value })}
+            label={{ en: 'Target cluster', zh: '目标集群' }}
+            {...form.field('clusterId')}
+            onChange={(event) => form.set({ ...ofCluster, clusterId: event.target.value })}
           >
             <NamedOptions of={choices.clusters} />
           </SelectField>
           {database ? (
             <TextField
-              label={t({ en: 'New database name (optional)', zh: '新数据库名（可选）' })}
+              label={{ en: 'New database name (optional)', zh: '新数据库名（可选）' }}
               placeholder={database}
-              maxLength={512}
-              field="newDatabase"
-              {...text('newDatabase')}
+              mono
+              {...form.field('newDatabase')}
             />
           ) : null}
           {table ? (
             <TextField
-              label={t({ en: 'New table name (optional)', zh: '新表名（可选）' })}
+              label={{ en: 'New table name (optional)', zh: '新表名（可选）' }}
               placeholder={table}
-              maxLength={512}
-              field="newTable"
-              {...text('newTable')}
+              mono
+              {...form.field('newTable')}
             />
           ) : null}
         </div>
       </div>
-      <CheckboxField small checked={draft.keepReplaced} onChange={(keepReplaced) => set({ keepReplaced })}>
-        {t({
+      <CheckboxField
+        {...form.box('keepReplaced')}
+        small
+        label={{
           en: 'Save the existing data in a separate table before overwriting it',
           zh: '覆盖前将现有数据另存为一张表',
-        })}
-      </CheckboxField>
-      <CheckboxField small checked={draft.includeGrants} onChange={(includeGrants) => set({ includeGrants })}>
-        {t({ en: 'Give recreated tables the grants that they had', zh: '为重建的表恢复原有授权' })}
-      </CheckboxField>
+        }}
+      />
       <CheckboxField
+        {...form.box('includeGrants')}
         small
-        checked={draft.withoutRehearsal}
-        onChange={(withoutRehearsal) => set({ withoutRehearsal })}
-      >
-        {t({ en: 'Do not wait for a rehearsal if the database is new', zh: '恢复到新数据库时跳过备份预演' })}
-      </CheckboxField>
+        label={{ en: 'Give recreated tables the grants that they had', zh: '为重建的表恢复原有授权' }}
+      />
+      <CheckboxField
+        {...form.box('withoutRehearsal')}
+        small
+        label={{
+          en: 'Do not wait for a rehearsal if the database is new',
+          zh: '恢复到新数据库时跳过备份预演',
+        }}
+      />
       {choices.hasSettings ? (
         <CheckboxField
+          {...form.box('includeSettings')}
           small
-          checked={draft.includeSettings}
-          onChange={(includeSettings) => set({ includeSettings })}
-        >
-          {t({
+          label={{
             en: 'Also restore users, permissions and function views (stored functions) that the cluster does not have',
             zh: '同时恢复集群中缺少的用户、权限和函数视图',
-          })}
-        </CheckboxField>
+          }}
+        />
       ) : null}
       <ReaderFields
         nodes={choices.clusters.find(({ id }) => id === clusterId)?.dataNodes ?? []}
-        value={draft}
-        onChange={set}
+        form={form}
       />
     </>
   );
@@ -170,18 +164,18 @@ function Fields({
 /** Chooses what to restore and where, and shows what that replaces. Mount it to open it. */
 export default function RestoreDialog(props: Props) {
   const t = useT();
-  const { clusterId, part } = props;
-  const { choices, error } = useChoices(props);
-  const [draft, setDraft] = useState({
+  const { clusterId, pointId, part } = props;
+  const { data: choices, error } = useRequest('getRestoreChoices', { clusterId, pointId });
+  const form = useFields({
     ...blank,
     clusterId,
     ...(part && { database: part.database, table: part.table, partitions: part.partitions.join(', ') }),
   });
-  const input = useSettled(toInput(draft, props));
+  const input = useSettled(toInput(form.values, props));
   return (
     <OperationDialog
       kind="table-restore"
-      input={draft.database ? input : undefined}
+      input={form.values.database ? input : undefined}
       title={t({ en: 'Restore tables', zh: '恢复库表' })}
       verb={(shown) =>
         shown?.lines.some(({ replaces }) => replaces)
@@ -189,11 +183,12 @@ export default function RestoreDialog(props: Props) {
           : { en: 'Restore', zh: '开始恢复' }
       }
       onClose={props.onClose}
+      fields={form}
       form={
         choices ? (
-          <Fields choices={choices} draft={draft} set={(change) => setDraft({ ...draft, ...change })} />
+          <RestoreFields choices={choices} form={form} />
         ) : (
-          <ErrorNotice error={error} />
+          <ErrorNotice error={error ? shownError(error) : undefined} />
         )
       }
     >

@@ -1,9 +1,20 @@
 'use client';
 
+import type { ComponentProps } from 'react';
+import type { Fields } from '@/components/form/use-fields';
 import { Options, SelectField, TextField } from '@/components/ui/field';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
+
+export interface PointDialogProps {
+  clusterId: string;
+  pointId: string;
+  onClose: () => void;
+}
+
+/** Returns undefined for an empty field, so that the operation uses its default. */
+export const given = (text: string): string | undefined => text.trim() || undefined;
 
 export function TakenAt({ choices }: { choices: RestoreChoices }) {
   const t = useT();
@@ -22,40 +33,30 @@ export const chosenDatabase = (value: string): string | undefined =>
   value === ALL_DATABASES ? undefined : value || undefined;
 
 /** With an empty value, nothing is selected yet. */
-export function DatabaseField(props: {
-  choices: RestoreChoices;
-  value: string;
-  onChange: (path: string) => void;
-}) {
+export function DatabaseField({
+  choices,
+  ...props
+}: { choices: RestoreChoices } & Omit<ComponentProps<typeof SelectField>, 'label'>) {
   const t = useT();
   return (
-    <SelectField
-      label={t({ en: 'Database', zh: '数据库' })}
-      value={props.value}
-      onChange={(event) => props.onChange(event.target.value)}
-    >
+    <SelectField {...props} label={{ en: 'Database', zh: '数据库' }}>
       {props.value ? null : (
         <option value="">{t({ en: 'Choose what to restore', zh: '请选择要恢复的内容' })}</option>
       )}
-      <Options of={props.choices.databases.map(({ path }) => path)} />
+      <Options of={choices.databases.map(({ path }) => path)} />
       <option value={ALL_DATABASES}>{t({ en: 'All databases', zh: '全部数据库' })}</option>
     </SelectField>
   );
 }
 
-export interface Reader {
-  nodeAlias: string;
-  directory: string;
+interface ReaderProps {
+  nodes: string[];
+  form: { field(name: 'nodeAlias' | 'directory'): ReturnType<Fields<{ text: string }>['field']> };
 }
 
 /** Which node reads the files, and where it keeps its copy of them. */
-export function ReaderFields(props: {
-  nodes: string[];
-  value: Reader;
-  onChange: (change: Partial<Reader>) => void;
-}) {
+export function ReaderFields({ nodes, form }: ReaderProps) {
   const t = useT();
-  const { nodes, value, onChange } = props;
   const automatic = t({ en: 'Automatic', zh: '自动选择' });
   return (
     <details>
@@ -63,26 +64,19 @@ export function ReaderFields(props: {
         {t({ en: 'Data node and temporary directory', zh: '数据节点与临时目录' })}
       </summary>
       <div className="mt-2 grid grid-cols-2 gap-3">
-        <SelectField
-          label={t({ en: 'Data node', zh: '数据节点' })}
-          value={value.nodeAlias}
-          onChange={(event) => onChange({ nodeAlias: event.target.value })}
-        >
+        <SelectField label={{ en: 'Data node', zh: '数据节点' }} {...form.field('nodeAlias')}>
           <option value="">{automatic}</option>
           <Options of={nodes} />
         </SelectField>
         <TextField
-          field="directory"
+          {...form.field('directory')}
           mono
-          label={t({ en: 'Temporary directory', zh: '临时目录' })}
-          help={t({
+          label={{ en: 'Temporary directory', zh: '临时目录' }}
+          help={{
             en: 'Deck copies the backup files to this directory on the node’s host. Deck deletes the copies after the restore.',
             zh: 'Deck 将备份文件复制到该节点所在主机的此目录，用完后删除。',
-          })}
+          }}
           placeholder={automatic}
-          maxLength={512}
-          value={value.directory}
-          onChange={(event) => onChange({ directory: event.target.value })}
         />
       </div>
     </details>
