@@ -1,48 +1,39 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
+import { ActionForm } from '@/components/form/action-form';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { TextAreaField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
-import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import type { AdoptReview } from '@/lib/cluster/revisions/types';
 import { useT } from '@/lib/core/i18n/client';
-import { useConfig } from './config-provider';
 import { DocumentDiffs } from './document-diffs';
 import { RestartList } from './restart-list';
 
 interface Props {
+  clusterId: string;
   documentKey: string;
   review: AdoptReview;
   onClose: () => void;
 }
 
 /** Reviews drift before it is adopted as a revision: differences, findings, restarts and a note. */
-export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
+export function AdoptDialog({ clusterId, documentKey: key, review, onClose }: Props) {
   const t = useT();
-  const client = useQueryClient();
-  const { clusterId, refetch } = useConfig();
-  const [note, setNote] = useState('');
-  const adopting = useAction('adoptDrift', {
-    success: { en: 'Adopted as a new revision.', zh: '已采纳为新修订。' },
-    done: () => {
-      onClose();
-      for (const name of ['getDrift', 'getConfigHistory'])
-        void client.invalidateQueries({ queryKey: [name, { clusterId }] });
-      refetch();
-    },
-  });
   const { diffs, findings, restart, shown } = review;
+  const form = useRequestForm('adoptDrift', {
+    values: { clusterId, keys: [key], note: '', shown },
+    success: { en: 'Adopted as a new revision.', zh: '已采纳为新修订。' },
+    done: onClose,
+  });
   return (
     <Dialog open wide onClose={onClose} title={t({ en: `Adopt ${key}`, zh: `采纳 ${key}` })}>
-      <Form
+      <ActionForm
+        form={form}
+        verb={{ en: 'Adopt', zh: '采纳' }}
+        onClose={onClose}
         className="flex flex-col gap-4"
-        onSubmit={() => adopting.run({ clusterId, keys: [key], note, shown })}
       >
         <p>
           {t({
@@ -76,23 +67,15 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
           </div>
         </Panel>
         <TextAreaField
-          field="note"
-          label={t({ en: 'Note', zh: '备注' })}
-          help={t({
+          {...form.field('note')}
+          label={{ en: 'Note', zh: '备注' }}
+          help={{
             en: 'Enter who changed the configuration and why, if you know. This note is saved in the change history.',
             zh: '修改人及原因（如已知），将随修订记录保存。',
-          })}
+          }}
           rows={2}
-          maxLength={2000}
-          value={note}
-          onChange={(event) => setNote(event.target.value)}
         />
-        <DialogFooter onClose={onClose} error={adopting.error}>
-          <Button type="submit" kind="primary" busy={adopting.busy}>
-            {t({ en: 'Adopt', zh: '采纳' })}
-          </Button>
-        </DialogFooter>
-      </Form>
+      </ActionForm>
     </Dialog>
   );
 }

@@ -1,10 +1,8 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { shownError } from '@/components/form/use-request';
-import { ErrorNotice } from '@/components/ui/error-notice';
+import { useRequest } from '@/components/form/use-request';
 import { Panel } from '@/components/ui/panel';
-import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import type { DocumentDiff, RevisionView } from '@/lib/cluster/revisions/types';
 import { actorName } from '@/lib/core/format/actor-name';
@@ -13,8 +11,8 @@ import type { Text } from '@/lib/core/text';
 import { diffLines } from '@/lib/runs/diff';
 import { useConfig } from './config-provider';
 import { DocumentDiffs } from './document-diffs';
-import { useRevision, useRevisions } from './history';
 import { cellClass } from './parameter-input';
+import { Pending } from './pending';
 
 function differences(from: RevisionView, to: RevisionView): DocumentDiff[] {
   const textIn = (revision: RevisionView, key: string) =>
@@ -31,10 +29,9 @@ export function ComparePage({ from, to }: { from: number; to: number }) {
   const when = useWhen();
   const router = useRouter();
   const { clusterId } = useConfig();
-  const all = useRevisions(clusterId);
-  const a = useRevision(clusterId, from);
-  const b = useRevision(clusterId, to);
-  const error = a.error ?? b.error;
+  const all = useRequest('getConfigHistory', { clusterId });
+  const a = useRequest('getRevision', { clusterId, number: from });
+  const b = useRequest('getRevision', { clusterId, number: to });
   const go = (left: number, right: number) =>
     router.replace(`/clusters/${clusterId}/config/revisions/compare?from=${left}&to=${right}`);
   const revisions = all.data?.revisions ?? [];
@@ -64,12 +61,11 @@ export function ComparePage({ from, to }: { from: number; to: number }) {
         </span>
       }
     >
-      {error ? <ErrorNotice error={shownError(error)} /> : null}
       {a.data && b.data ? (
         <DocumentDiffs short diffs={differences(a.data, b.data)} />
-      ) : error ? null : (
+      ) : (
         <div className="p-4">
-          <Spinner label={t({ en: 'Loading…', zh: '正在读取…' })} />
+          <Pending error={a.error ?? b.error} />
         </div>
       )}
     </Panel>

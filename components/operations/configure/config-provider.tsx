@@ -92,7 +92,7 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
     {
       staleTime: 0,
       refetchOnWindowFocus: true,
-      // Poll faster while editing, to notice other users' changes early.
+      // Nothing announces an edit made outside Deck.
       refetchInterval: editing ? watchMs.editing : watchMs.reading,
     },
   );

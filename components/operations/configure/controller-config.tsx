@@ -12,8 +12,8 @@ import { LiveFindings } from './live-findings';
 import { Loaded } from './loaded';
 import { OverrideNotice } from './override-notice';
 import { cellClass } from './parameter-input';
-import { PendingRestart } from './pending-restart';
 import { RawView } from './raw-view';
+import { RestartMarks } from './restart-marks';
 
 type FileName = 'controller.cfg' | 'agent.cfg' | 'dolphindb.cfg';
 
@@ -93,7 +93,7 @@ function Files({ documents, node }: { documents: CurrentDocument[]; node: string
       <OverrideNotice
         overrides={config?.overrides.filter(({ alias }) => shown.some((d) => d.alias === alias)) ?? []}
       />
-      <PendingRestart />
+      <RestartMarks brief />
       <LiveFindings of={(finding) => finding.file?.startsWith(file) ?? false} />
       {view === 'form' ? (
         <LiveEditor key={file} kind={file} documents={all} scope={one?.alias} />

@@ -1,6 +1,8 @@
 'use client';
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
+import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import type { Movable } from '@/lib/cluster/storage/named-directories';
@@ -13,44 +15,27 @@ export interface OnNode {
   onClose: () => void;
 }
 
-const PAUSE_MS = 700;
-
-/** Returns a field and its path. A review inspects the host, so the path is empty while the user types. */
-function usePathField(initial = ''): [field: ReactNode, path: string] {
-  const t = useT();
-  const [typed, setTyped] = useState(initial);
-  const [settled, setSettled] = useState(initial);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(typed), PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [typed]);
-  const field = (
-    <TextField
-      field="path"
-      mono
-      label={t({ en: 'New directory', zh: '新目录' })}
-      help={t({
-        en: 'A new or empty directory on the node’s host. Mount its disk first, and add the disk to /etc/fstab.',
-        zh: '节点所在主机上的新目录或空目录。请先挂载磁盘，并将其写入 /etc/fstab。',
-      })}
-      maxLength={1000}
-      value={typed}
-      onChange={({ target }) => setTyped(target.value)}
-    />
-  );
-  return [field, typed === settled ? typed.trim() : ''];
-}
+const directory = {
+  mono: true,
+  label: { en: 'New directory', zh: '新目录' },
+  help: {
+    en: 'A new or empty directory on the node’s host. Mount its disk first, and add the disk to /etc/fstab.',
+    zh: '节点所在主机上的新目录或空目录。请先挂载磁盘，并将其写入 /etc/fstab。',
+  },
+};
 
 export function AddVolumeDialog({ clusterId, alias, onClose }: OnNode) {
   const t = useT();
-  const [field, path] = usePathField();
+  const form = useFields({ path: '' });
+  const path = useSettled(form.values.path);
   return (
     <OperationDialog
       kind="add-volume"
       input={path ? { clusterId, alias, path } : undefined}
       title={t({ en: `Add a volume to ${alias}`, zh: `为 ${alias} 添加数据卷` })}
       verb={{ en: 'Add the volume', zh: '添加数据卷' }}
-      form={field}
+      fields={form}
+      form={<TextField {...form.field('path')} {...directory} />}
       onClose={onClose}
     />
   );
@@ -58,18 +43,19 @@ export function AddVolumeDialog({ clusterId, alias, onClose }: OnNode) {
 
 export function BalanceDialog({ clusterId, alias, onClose }: OnNode) {
   const t = useT();
-  const [days, setDays] = useState('');
+  const form = useFields({ days: '' });
+  const { days } = form.values;
   return (
     <OperationDialog
       kind="balance-volumes"
       input={{ clusterId, alias, ...(days && { olderThanDays: Number(days) }) }}
       title={t({ en: `Even out the volumes of ${alias}`, zh: `均衡 ${alias} 的数据卷` })}
       verb={{ en: 'Even out', zh: '均衡' }}
+      fields={form}
       form={
         <SelectField
-          label={t({ en: 'Chunks that may move', zh: '可迁移的 chunk' })}
-          value={days}
-          onChange={({ target }) => setDays(target.value)}
+          {...form.field('days', 'olderThanDays')}
+          label={{ en: 'Chunks that may move', zh: '可迁移的 chunk' }}
         >
           <option value="">
             {t({
@@ -93,46 +79,32 @@ interface MoveProps extends OnNode {
   onBegun?: () => void;
 }
 
-export function MoveDirectoryDialog({
-  clusterId,
-  alias,
-  parameter,
-  from,
-  to: initial,
-  ...events
-}: MoveProps) {
+export function MoveDirectoryDialog(props: MoveProps) {
+  const { clusterId, alias, parameter, from, to: initial, ...events } = props;
   const t = useT();
-  const [field, to] = usePathField(initial);
+  const form = useFields({ to: initial ?? '', pauses: false });
+  const to = useSettled(form.values.to);
+  const pause = form.values.pauses && { pauseBeforeSwitch: true };
   // A new key reviews the move again.
   const [installs, setInstalls] = useState(0);
-  const [pauses, setPauses] = useState(false);
   return (
     <OperationDialog
       key={installs}
       kind="move-directory"
-      input={
-        to
-          ? {
-              clusterId,
-              alias,
-              parameter: parameter as Movable,
-              from,
-              to,
-              ...(pauses && { pauseBeforeSwitch: true }),
-            }
-          : undefined
-      }
+      input={to ? { clusterId, alias, parameter: parameter as Movable, from, to, ...pause } : undefined}
       title={t({ en: `Move a directory of ${alias}`, zh: `迁移 ${alias} 的目录` })}
       verb={{ en: 'Move', zh: '迁移' }}
+      fields={form}
       form={
         <>
           <p className="wrap-anywhere font-mono text-sm">
             {parameter}: {from}
           </p>
-          {field}
-          <CheckboxField checked={pauses} onChange={setPauses}>
-            {t({ en: 'Copy now, switch when I say', zh: '先复制，由我决定何时切换' })}
-          </CheckboxField>
+          <TextField {...form.field('to')} {...directory} />
+          <CheckboxField
+            {...form.box('pauses')}
+            label={{ en: 'Copy now, switch when I say', zh: '先复制，由我决定何时切换' }}
+          />
         </>
       }
       {...events}

@@ -1,13 +1,11 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
 import { useBegin } from '@/components/operations/review/use-begin';
-import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { AdoptReview, DriftItem, DriftReport } from '@/lib/cluster/revisions/types';
+import type { AdoptReview, DriftItem } from '@/lib/cluster/revisions/types';
 import { useT } from '@/lib/core/i18n/client';
 import { AdoptDialog } from './adopt-dialog';
 import { useConfig } from './config-provider';
@@ -23,58 +21,39 @@ const LIST_ON_DISK = {
   zh: 'DolphinDB 以 Raft 组中的列表为准。请还原该文件，再在“运维 → 扩缩容”中变更节点。',
 };
 
-interface Props {
-  documentKey: string;
-  items: DriftItem[];
-  onReport: (report: DriftReport) => void;
-}
-
 /** One config file whose copies differ, with the actions that resolve the drift. */
-export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
+export function DocumentDrift({ documentKey: key, items }: { documentKey: string; items: DriftItem[] }) {
   const t = useT();
   const { clusterId, mayEdit, putUp } = useConfig();
   const [adopting, setAdopting] = useState<AdoptReview>();
-  const ignoring = useAction('ignoreDrift', { done: onReport });
-  const checking = useAction('reviewDriftAdoption', { done: (review) => adopt(review) });
   const adopt = async (review: AdoptReview) => (review.input ? putUp(review.input) : setAdopting(review));
-  const failed = checking.error ?? ignoring.error;
   const isOnDisk = items.some(({ files }) => files.some(({ notInEffect }) => notInEffect));
-  const ignore = ({ key: of, name }: DriftItem) =>
-    ignoring.run({ clusterId, items: [{ key: of, name }], ignored: true });
   return (
     <Panel
       title={<span className="font-mono text-sm">{key}</span>}
       actions={
         mayEdit ? (
           <>
-            {isOnDisk ? (
-              <ReviewButton
-                name="reviewDriftAdoption"
-                input={{ clusterId, keys: [key] }}
-                done={adopt}
-                title={t({ en: `Adopt ${key}`, zh: `采纳 ${key}` })}
-              >
-                {t({ en: 'Adopt', zh: '采纳' })}
-              </ReviewButton>
-            ) : (
-              <Button
-                small
-                busy={checking.busy}
-                title={t({
+            <ReviewButton
+              name="reviewDriftAdoption"
+              input={{ clusterId, keys: [key] }}
+              done={adopt}
+              keepsEdits={!isOnDisk}
+              title={t({ en: `Adopt ${key}`, zh: `采纳 ${key}` })}
+              hint={
+                !isOnDisk && {
                   en: "Replace Deck's copy with the cluster's config file. The cluster does not change.",
                   zh: '用集群当前的配置文件替换 Deck 保存的配置，集群不受影响。',
-                })}
-                onClick={() => checking.run({ clusterId, keys: [key] })}
-              >
-                {t({ en: 'Adopt', zh: '采纳' })}
-              </Button>
-            )}
+                }
+              }
+            >
+              {t({ en: 'Adopt', zh: '采纳' })}
+            </ReviewButton>
             <RestoreButton documentKey={key} />
           </>
         ) : undefined
       }
     >
-      <ErrorNotice error={failed} />
       {isOnDisk ? (
         <div className="px-4 pt-3">
           <Notice
@@ -85,9 +64,14 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
           </Notice>
         </div>
       ) : null}
-      <DriftTable items={items} busy={ignoring.busy} {...(mayEdit ? { onIgnore: ignore } : {})} />
+      <DriftTable items={items} />
       {adopting ? (
-        <AdoptDialog documentKey={key} review={adopting} onClose={() => setAdopting(undefined)} />
+        <AdoptDialog
+          clusterId={clusterId}
+          documentKey={key}
+          review={adopting}
+          onClose={() => setAdopting(undefined)}
+        />
       ) : null}
     </Panel>
   );
@@ -105,10 +89,10 @@ function RestoreButton({ documentKey: key }: { documentKey: string }) {
         // When only the hosts' copies are outdated, there is no edit to review.
         done={async (back) => (back.copies ? restoring.begin('configure', back) : putUp(back))}
         title={t({ en: `Restore ${key}`, zh: `还原 ${key}` })}
-        hint={t({
+        hint={{
           en: "Overwrite the cluster's config file with Deck's copy.",
           zh: '用 Deck 保存的配置覆盖集群的配置文件。',
-        })}
+        }}
       >
         {t({ en: 'Restore', zh: '还原' })}
       </ReviewButton>

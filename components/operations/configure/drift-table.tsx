@@ -1,23 +1,19 @@
 'use client';
 
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { DriftItem } from '@/lib/cluster/revisions/types';
 import { isSecret, shownValue } from '@/lib/core/config/secret-values';
 import { useT } from '@/lib/core/i18n/client';
-
-interface Props {
-  items: DriftItem[];
-  busy?: boolean;
-  /** Ignores the entry, or shows an ignored one again. */
-  onIgnore?: (item: DriftItem) => void;
-}
+import { useConfig } from './config-provider';
 
 /** Entries that differ between the stored configuration, the Raft group and each host's file. */
-export function DriftTable({ items, busy, onIgnore }: Props) {
+export function DriftTable({ items }: { items: DriftItem[] }) {
   const t = useT();
   const withGroup = items.some((item) => item.group !== undefined);
   const { shown, footer } = useShortList(items, { size: 4 });
@@ -32,7 +28,7 @@ export function DriftTable({ items, busy, onIgnore }: Props) {
     <>
       <Table label={t({ en: 'Entries that differ', zh: '不一致的条目' })} heads={heads}>
         {shown.map((item) => (
-          <Row key={item.name} item={item} withGroup={withGroup} busy={busy} onIgnore={onIgnore} />
+          <Row key={item.name} item={item} withGroup={withGroup} />
         ))}
       </Table>
       {footer}
@@ -40,12 +36,12 @@ export function DriftTable({ items, busy, onIgnore }: Props) {
   );
 }
 
-type RowProps = Omit<Props, 'items'> & { item: DriftItem; withGroup: boolean };
-
-function Row({ item, withGroup, busy, onIgnore }: RowProps) {
+function Row({ item, withGroup }: { item: DriftItem; withGroup: boolean }) {
   const t = useT();
   const when = useWhen();
-  const { name, stored, group, files, ignored } = item;
+  const { clusterId, mayEdit } = useConfig();
+  const ignoring = useAction('ignoreDrift');
+  const { key, name, stored, group, files, ignored } = item;
   const secret = isSecret(name);
   const value = (text: string | undefined) => (
     <span className={cx('wrap-anywhere', text !== stored && 'bg-attention-ground text-attention')}>
@@ -81,17 +77,18 @@ function Row({ item, withGroup, busy, onIgnore }: RowProps) {
             {ignored.by}, {when.time(ignored.at)}
           </span>
         ) : null}
-        {onIgnore ? (
+        {mayEdit ? (
           <Button
             small
             kind="quiet"
-            blocked={busy && t({ en: 'Saving…', zh: '正在保存…' })}
-            onClick={() => onIgnore(item)}
+            busy={ignoring.busy}
+            onClick={() => ignoring.run({ clusterId, items: [{ key, name }], ignored: !ignored })}
           >
             {ignored ? t({ en: 'Stop ignoring', zh: '恢复显示' }) : t({ en: 'Ignore', zh: '忽略' })}
             <span className="sr-only"> {name}</span>
           </Button>
         ) : null}
+        <ErrorNotice error={ignoring.error} />
       </Td>
     </tr>
   );

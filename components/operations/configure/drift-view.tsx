@@ -1,10 +1,8 @@
 'use client';
 
-import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { RefreshCw } from 'lucide-react';
-import { post } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
-import { shownError } from '@/components/form/use-request';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -14,31 +12,23 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
-import type { DriftItem, DriftReport } from '@/lib/cluster/revisions/types';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 import { DocumentDrift } from './document-drift';
 import { DriftTable } from './drift-table';
-import { useDrift } from './history';
 import { OverrideNotice } from './override-notice';
 
 /** Compares the stored configuration, the Raft group and the files side by side. */
 export function DriftView() {
   const t = useT();
   const when = useWhen();
-  const client = useQueryClient();
   const { clusterId, mayEdit, view } = useConfig();
   const capabilities = useCapabilities();
-  const { data, error } = useDrift(clusterId);
-  const take = (report: DriftReport) => client.setQueryData(['getDrift', { clusterId }], report);
-  const takeItems = (report: DriftReport) => take({ ...data, ...report });
-  const checking = useMutation({
-    mutationFn: () => post('checkDrift', { clusterId }),
-    onSuccess: take,
-  });
-  const failed = checking.error ?? error;
+  const { data, error } = useRequest('getDrift', { clusterId });
+  const checking = useAction('checkDrift');
+  const failed = checking.error ?? (error ? shownError(error) : undefined);
   const open = data?.items.filter((item) => !item.ignored) ?? [];
   // With a single file, a problem means that nothing was compared.
   const isUnread = !capabilities.controllers && Boolean(data?.problems.length);
@@ -50,7 +40,7 @@ export function DriftView() {
       <div className="flex flex-wrap items-center gap-3">
         {/* Placed before the text, whose width changes when the report arrives, so that the button does not move under the pointer. */}
         {mayEdit ? (
-          <Button small busy={checking.isPending} onClick={() => checking.mutate()}>
+          <Button small busy={checking.busy} onClick={() => checking.run({ clusterId })}>
             <RefreshCw aria-hidden className="size-3.5" />
             {t({ en: 'Check now', zh: '立即比对' })}
           </Button>
@@ -64,7 +54,7 @@ export function DriftView() {
             : t({ en: 'Not checked yet.', zh: '尚未比对。' })}
         </p>
       </div>
-      {failed ? <ErrorNotice error={shownError(failed)} /> : null}
+      <ErrorNotice error={failed} />
       {data && data.problems.length > 0 ? (
         <Notice
           kind="warning"
@@ -104,7 +94,7 @@ export function DriftView() {
         </p>
       ) : null}
       {files.shown.map(([key, items]) => (
-        <DocumentDrift key={key} documentKey={key} items={items} onReport={takeItems} />
+        <DocumentDrift key={key} documentKey={key} items={items} />
       ))}
       {files.footer}
       {ignored.length > 0 ? (
@@ -113,25 +103,12 @@ export function DriftView() {
           <div className="flex flex-col gap-3 pt-2">
             {[...groupBy(ignored, ({ key }) => key)].map(([key, items]) => (
               <Panel key={key} title={<span className="font-mono text-sm">{key}</span>}>
-                <IgnoredDrift items={items} onReport={takeItems} />
+                <DriftTable items={items} />
               </Panel>
             ))}
           </div>
         </details>
       ) : null}
     </div>
-  );
-}
-
-function IgnoredDrift({ items, onReport }: { items: DriftItem[]; onReport: (report: DriftReport) => void }) {
-  const { clusterId, mayEdit } = useConfig();
-  const showing = useAction('ignoreDrift', { done: onReport });
-  const show = ({ key, name }: DriftItem) =>
-    showing.run({ clusterId, items: [{ key, name }], ignored: false });
-  return (
-    <>
-      <ErrorNotice error={showing.error} />
-      <DriftTable items={items} busy={showing.busy} {...(mayEdit ? { onIgnore: show } : {})} />
-    </>
   );
 }

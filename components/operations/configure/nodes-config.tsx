@@ -12,8 +12,8 @@ import { EffectiveView } from './effective-view';
 import { LiveEditor } from './live-editor';
 import { LiveFindings } from './live-findings';
 import { Loaded } from './loaded';
-import { PendingRestart } from './pending-restart';
 import { RawView } from './raw-view';
+import { RestartMarks } from './restart-marks';
 
 /** Shows cluster.cfg as a form, as one node's effective values, or as text. With `node`, opens on that node's values. */
 export function NodesConfig({ node }: { node: string | undefined }) {
@@ -55,7 +55,7 @@ function Views({ document, node }: { document: CurrentDocument; node: string | u
           onChoose={setShown}
         />
       </DocumentSources>
-      <PendingRestart />
+      <RestartMarks brief />
       <LiveFindings of={(finding) => finding.file === document.key} />
       {shown === 'form' ? <LiveEditor kind="cluster.cfg" documents={[document]} aliases={aliases} /> : null}
       {shown === 'effective' ? <EffectiveView text={deferred} aliases={aliases} first={asked} /> : null}

@@ -2,11 +2,12 @@
 
 import { Zap } from 'lucide-react';
 import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useBegin } from '@/components/operations/review/use-begin';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { IconButton } from '@/components/ui/icon-button';
 import { Notice } from '@/components/ui/notice';
@@ -49,19 +50,32 @@ export function OnlineButton({ of, ...rest }: Omit<Props, 'onClose'> & { of: str
 function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Props) {
   const t = useT();
   const { clusterId, update, openReview } = useConfig();
-  const [typed, setTyped] = useState(value);
-  const [left, setLeft] = useState<string[]>([]);
+  const form = useFields(
+    { value, aliases },
+    {
+      check(now) {
+        const found = now.value ? checkValue(parameter, now.value) : undefined;
+        return {
+          value: found?.certain && found.text,
+          aliases: now.aliases.length === 0 && {
+            en: 'Select at least one node.',
+            zh: '请至少选择一个节点。',
+          },
+        };
+      },
+    },
+  );
   const setting = useBegin();
   const { name } = parameter;
-  const problem = checkValue(parameter, typed.trim());
-  const chosen = aliases.filter((alias) => !left.includes(alias));
-  const isStored = !edited && value !== '' && typed.trim() === value;
-  const usable = chosen.length > 0 && typed.trim() !== '' && !problem?.certain;
-  const blocked =
-    !usable && t({ en: 'Select nodes and enter a valid value.', zh: '请选择节点并输入有效的值。' });
-  const setNow = () => setting.begin('set-online', { clusterId, aliases: chosen, name, value: typed.trim() });
+  const typed = form.values.value;
+  const problem = typed ? checkValue(parameter, typed) : undefined;
+  const chosen = aliases.filter((alias) => form.values.aliases.includes(alias));
+  const isAll = chosen.length === aliases.length;
+  const isStored = !edited && value !== '' && typed === value;
+  const setNow = () =>
+    setting.begin('set-online', { clusterId, aliases: chosen, name, value: form.checked().value });
   const setAndSave = () => {
-    onKeep(typed.trim(), chosen);
+    onKeep(form.checked().value, chosen);
     update((before) => ({ ...before, online: true }));
     onClose();
     openReview();
@@ -70,42 +84,37 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
   if (setting.dialog) return setting.dialog;
   return (
     <Dialog open onClose={onClose} title={t({ en: `Set ${name} without restart`, zh: `不重启设置 ${name}` })}>
-      <Form onSubmit={() => usable && (isStored ? setNow() : setAndSave())}>
+      <Form form={form} onSubmit={isStored ? setNow : setAndSave}>
         <TextField
-          field="value"
+          {...form.field('value')}
+          {...(problem && { error: problem.text })}
           mono
+          required
           label={name}
           help={parameter.unit}
-          error={typed.trim() !== '' && problem ? t(problem.text) : undefined}
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
           autoComplete="off"
         />
-        <fieldset>
-          <legend className="font-medium">{t({ en: 'Nodes', zh: '节点' })}</legend>
+        <FieldGroup {...form.group('aliases')} label={{ en: 'Nodes', zh: '节点' }} className="text-sm">
           {aliases.length > 2 ? (
-            <label className="flex w-fit items-center gap-1.5 text-sm">
-              <input
-                type="checkbox"
-                checked={left.length === 0}
-                onChange={({ target }) => setLeft(target.checked ? [] : aliases)}
-              />
-              {t({ en: 'Select all', zh: '全选' })}
-            </label>
+            <CheckboxField
+              small
+              label={{ en: 'Select all', zh: '全选' }}
+              checked={isAll}
+              onChange={(all) => form.set({ aliases: all ? aliases : [] })}
+            />
           ) : null}
-          <div className="flex flex-wrap gap-x-4 font-mono text-sm">
+          <div className="flex flex-wrap gap-x-4 font-mono">
             {aliases.map((alias) => (
-              <label key={alias} className="flex items-center gap-1.5">
-                <input
-                  type="checkbox"
-                  checked={!left.includes(alias)}
-                  onChange={() => setLeft(toggled(left, alias))}
-                />
-                {alias}
-              </label>
+              <CheckboxField
+                key={alias}
+                small
+                label={alias}
+                checked={chosen.includes(alias)}
+                onChange={() => form.set({ aliases: toggled(chosen, alias) })}
+              />
             ))}
           </div>
-          {!isStored && chosen.length > 0 && left.length > 0 ? (
+          {!isStored && chosen.length > 0 && !isAll ? (
             <p className="pt-1 text-sm text-muted">
               {t({ en: 'Only the selected nodes change.', zh: '只修改选中的节点。' })}
               {edited
@@ -116,7 +125,7 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
                 : null}
             </p>
           ) : null}
-        </fieldset>
+        </FieldGroup>
         <Notice>
           {isStored
             ? t({
@@ -132,15 +141,14 @@ function OnlineDialog({ parameter, value, edited, aliases, onKeep, onClose }: Pr
         <div className="flex flex-wrap justify-end gap-2">
           <Button
             type={isStored ? 'submit' : 'button'}
-            onClick={isStored ? undefined : setNow}
+            onClick={isStored ? undefined : () => form.ifValid(setNow)}
             kind={isStored ? 'primary' : 'plain'}
             busy={setting.busy}
-            blocked={blocked}
           >
             {isStored ? t({ en: 'Set now', zh: '立即设置' }) : t({ en: 'Set now only', zh: '仅立即设置' })}
           </Button>
           {isStored ? null : (
-            <Button kind="primary" blocked={blocked} type="submit">
+            <Button kind="primary" type="submit">
               {t({ en: 'Set now and save', zh: '立即设置并写入配置' })}
             </Button>
           )}

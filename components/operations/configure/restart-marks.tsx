@@ -1,6 +1,7 @@
 'use client';
 
 import { useState } from 'react';
+import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { useBegin } from '@/components/operations/review/use-begin';
@@ -47,13 +48,13 @@ function SetNow({ marks }: { marks: RestartMarkView[] }) {
 }
 
 /** Nodes running with an outdated configuration: the values they lack, and the ways to apply them. */
-export function RestartMarks({ marks, brief }: { marks: RestartMarkView[]; brief?: boolean }) {
+export function RestartMarks({ brief }: { brief?: boolean }) {
   const t = useT();
   const { clusterId, mayEdit } = useConfig();
-  const capabilities = useCapabilities();
+  const { rolling } = useCapabilities();
+  const marks = useRequest('getConfigHistory', { clusterId }).data?.marks ?? [];
   const [restarting, setRestarting] = useState(false);
   if (marks.length === 0) return null;
-  const { rolling } = capabilities;
   const restart = rolling
     ? { en: 'Restart these nodes', zh: '重启这些节点' }
     : { en: 'Restart the server', zh: '重启节点' };

@@ -1,7 +1,7 @@
 'use client';
 
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
-import { CheckboxField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup } from '@/components/ui/field';
 import { Radios } from '@/components/ui/radios';
 import type { ConfigReview } from '@/lib/cluster/revisions/types';
 import { useT } from '@/lib/core/i18n/client';
@@ -28,16 +28,37 @@ const withDowntime = {
   },
 };
 
-/** Shows which nodes need a restart and why, what can take effect without one, and the choice of when to restart. */
-export function RestartPanel({ review }: { review: ConfigReview }) {
+/** The choices of what to set on running nodes, and of when to restart. */
+export function RestartChoices({ review }: { review: ConfigReview }) {
   const t = useT();
   const { session, update } = useConfig();
   const capabilities = useCapabilities();
-  const { overridden = [] } = review;
   return (
     <div className="flex flex-col gap-1">
       <p className="font-semibold">{t({ en: 'When it takes effect', zh: '生效方式' })}</p>
       {review.online.length > 0 ? <OnlineOffers review={review} /> : null}
+      {review.restart.length === 0 ? (
+        <p>{t({ en: 'No node has to be restarted.', zh: '无需重启节点。' })}</p>
+      ) : (
+        <FieldGroup hidesLabel label={{ en: 'When to restart', zh: '何时重启' }}>
+          <Radios
+            name="restart"
+            words={capabilities.rolling ? moments : withDowntime}
+            value={session.restart}
+            onChange={(restart) => update((before) => ({ ...before, restart }))}
+          />
+        </FieldGroup>
+      )}
+    </div>
+  );
+}
+
+/** What is not in effect after the run. “What changes” lists the nodes that restart now. */
+export function NotInEffect({ review: { overridden = [], restart } }: { review: ConfigReview }) {
+  const t = useT();
+  const { session } = useConfig();
+  return (
+    <>
       {overridden.length > 0 ? (
         <div>
           {t({
@@ -47,24 +68,13 @@ export function RestartPanel({ review }: { review: ConfigReview }) {
           <OverrideList overrides={overridden} />
         </div>
       ) : null}
-      {review.restart.length === 0 ? (
-        <p>{t({ en: 'No node has to be restarted.', zh: '无需重启节点。' })}</p>
-      ) : (
-        <>
-          <fieldset className="flex flex-col gap-1">
-            <legend className="sr-only">{t({ en: 'When to restart', zh: '何时重启' })}</legend>
-            <Radios
-              name="restart"
-              words={capabilities.rolling ? moments : withDowntime}
-              value={session.restart}
-              onChange={(restart) => update((before) => ({ ...before, restart }))}
-            />
-          </fieldset>
-          {/* “What changes” lists the nodes that restart now. */}
-          {session.restart === 'later' ? <RestartList nodes={review.restart} /> : null}
-        </>
-      )}
-    </div>
+      {session.restart === 'later' && restart.length > 0 ? (
+        <div>
+          {t({ en: 'These nodes need a restart afterwards:', zh: '之后需要重启：' })}
+          <RestartList nodes={restart} />
+        </div>
+      ) : null}
+    </>
   );
 }
 

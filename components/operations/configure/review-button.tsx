@@ -1,6 +1,7 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
+import { post } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
@@ -8,7 +9,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { countChanges } from '@/lib/core/config/edit-session';
 import { useT } from '@/lib/core/i18n/client';
-import { counted } from '@/lib/core/text';
+import { counted, type Text } from '@/lib/core/text';
 import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
 import { useConfig } from './config-provider';
 
@@ -22,40 +23,42 @@ interface Props<N extends Name> {
   done: (answer: ResultOf<N>) => Promise<void>;
   /** Dialog title that describes the change. */
   title: string;
-  hint?: string;
+  hint?: Text | false;
+  /** Its answer leaves the pending edits alone. */
+  keepsEdits?: boolean;
   quiet?: boolean;
   children: ReactNode;
 }
 
 /** A button that loads a complete change for review. Asks first if that would replace pending edits. */
-export function ReviewButton<N extends Name>({ name, input, done, title, hint, quiet, children }: Props<N>) {
+export function ReviewButton<N extends Name>(props: Props<N>) {
+  const { name, input, done, title, hint, keepsEdits, quiet, children } = props;
   const t = useT();
   const { view, session } = useConfig();
   const [asking, setAsking] = useState(false);
   const { changes } = countChanges(session);
-  const { run, busy, error, clear } = useAction(name, {
-    done: (answer) => {
-      setAsking(false);
-      return done(answer);
-    },
-  });
+  const { run, busy, error, clear } = useAction<void, void>(async () => done(await post(name, input)));
   return (
     <>
       <Button
         small
-        title={hint}
+        title={hint ? t(hint) : undefined}
         kind={quiet ? 'quiet' : 'plain'}
         busy={busy}
-        blocked={!view && t({ en: 'The configuration has not loaded yet.', zh: '配置尚未加载。' })}
-        onClick={() => (changes > 0 ? setAsking(true) : run(input))}
+        blocked={
+          !view && !keepsEdits && t({ en: 'The configuration has not loaded yet.', zh: '配置尚未加载。' })
+        }
+        onClick={() => (changes > 0 && !keepsEdits ? setAsking(true) : run())}
       >
         {children}
       </Button>
       <ConfirmDialog
         open={asking}
         onClose={() => setAsking(false)}
-        onConfirm={() => run(input)}
-        busy={busy}
+        onConfirm={() => {
+          setAsking(false);
+          run();
+        }}
         title={title}
         action={t({ en: 'Replace my edits', zh: '替换我的修改' })}
       >

@@ -11,7 +11,7 @@ import { useConfig } from './config-provider';
 import { ConflictPanel } from './conflict-panel';
 import { DocumentDiffs } from './document-diffs';
 import { MoveOffers } from './move-offers';
-import { RestartPanel } from './restart-panel';
+import { NotInEffect, RestartChoices } from './restart-panel';
 import { ExistingFindings, NewFindings } from './review-findings';
 import { UnfinishedLines } from './unfinished-lines';
 
@@ -73,6 +73,7 @@ function Review() {
           {isEdited ? null : <p>{t({ en: 'There are no changes.', zh: '没有修改。' })}</p>}
         </>
       }
+      choices={(review) => <RestartChoices review={review} />}
       details={(review) => review && <ExistingFindings review={review} />}
       onBegun={begun}
       onClose={closeReview}
@@ -97,7 +98,7 @@ function Review() {
             <DocumentDiffs diffs={review.diffs.map(changedLines)} />
           </Panel>
           <NewFindings review={review} />
-          <RestartPanel review={review} />
+          <NotInEffect review={review} />
         </>
       )}
     </OperationDialog>

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { ListedRevision, RevisionEdit } from '@/lib/cluster/revisions/types';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { kindText } from './history';
+import { kindText } from './revision-words';
 
 const SHOWN = 2;
 

@@ -1,9 +1,9 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
+import { useRequest } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -15,18 +15,18 @@ import { Time } from '@/components/ui/time';
 import type { ListedRevision } from '@/lib/cluster/revisions/types';
 import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
-import { revisionStates, useRevisions } from './history';
 import { Pending } from './pending';
 import { RestartMarks } from './restart-marks';
 import { RevertButton } from './revert-button';
 import { RevisionChange } from './revision-change';
+import { revisionStates } from './revision-words';
 
 /** All revisions of the configuration, newest first. */
 export function RevisionList() {
   const t = useT();
   const { clusterId } = useConfig();
-  const { data, error } = useRevisions(clusterId);
-  if (error || !data) return <Pending error={error} />;
+  const { data, error } = useRequest('getConfigHistory', { clusterId });
+  if (!data) return <Pending error={error} />;
   if (data.revisions.length === 0)
     return (
       <Panel>
@@ -40,7 +40,7 @@ export function RevisionList() {
     );
   return (
     <div className="flex flex-col gap-4">
-      <RestartMarks marks={data.marks} />
+      <RestartMarks />
       <Revisions revisions={data.revisions} />
     </div>
   );
@@ -162,11 +162,9 @@ function Row({ revision, newest, chosen, onChoose }: RowProps) {
 
 function SetAside({ number }: { number: number }) {
   const t = useT();
-  const client = useQueryClient();
   const { clusterId } = useConfig();
   const setting = useAction('discardRevision', {
     success: { en: 'Revision dismissed.', zh: '已搁置该修订。' },
-    done: () => void client.invalidateQueries({ queryKey: ['getConfigHistory', { clusterId }] }),
   });
   return (
     <>

@@ -1,5 +1,6 @@
 'use client';
 
+import { useRequest } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
@@ -9,17 +10,17 @@ import type { RevisionView } from '@/lib/cluster/revisions/types';
 import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
 import { DocumentDiffs } from './document-diffs';
-import { kindText, revisionStates, useRevision } from './history';
 import { Pending } from './pending';
 import { RevertButton } from './revert-button';
 import { RevisionHandEdits } from './revision-hand-edits';
+import { kindText, revisionStates } from './revision-words';
 
 /** One revision: who, when, why, and what it changed. */
 export function RevisionPage({ number }: { number: number }) {
   const t = useT();
   const { clusterId } = useConfig();
-  const { data, error } = useRevision(clusterId, number);
-  if (error || !data) return <Pending error={error} />;
+  const { data, error } = useRequest('getRevision', { clusterId, number });
+  if (!data) return <Pending error={error} />;
   return (
     <div className="flex flex-col gap-4">
       <Head revision={data} />

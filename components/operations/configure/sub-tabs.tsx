@@ -1,11 +1,11 @@
 'use client';
 
 import { PageTabs } from '@/components/entry/shell/page-tabs';
+import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useT } from '@/lib/core/i18n/client';
 import type { NavSection } from '@/lib/entry/search/locate';
 import { useConfig } from './config-provider';
-import { useDrift, useRevisions } from './history';
 
 /** The pages that edit a cluster's shared files. The first page edits all other files. */
 const PAGE_OF_FILE: Record<string, string> = { 'cluster.cfg': 'nodes', 'cluster.nodes': 'setup' };
@@ -16,9 +16,9 @@ export function SubTabs({ sections }: { sections: NavSection[] }) {
   const { clusterId, drafts } = useConfig();
   const { controllers } = useCapabilities();
   const edited = Object.keys(drafts).map((key) => (controllers && PAGE_OF_FILE[key]) || 'controller');
-  const drift = useDrift(clusterId).data;
+  const drift = useRequest('getDrift', { clusterId }).data;
   const counts: Record<string, number | undefined> = {
-    revisions: useRevisions(clusterId).data?.revisions.length,
+    revisions: useRequest('getConfigHistory', { clusterId }).data?.revisions.length,
     drift: drift && drift.items.filter((item) => !item.ignored).length + (drift.images?.length ?? 0),
   };
   const markOf = (href: string) => {

@@ -1,29 +1,48 @@
 'use client';
 
-import { useState } from 'react';
+import { NumberField, type TypedNumber } from '@/components/form/number-field';
+import { useFields } from '@/components/form/use-fields';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
 import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
-import type { NewNode } from '@/lib/core/topology/change-nodes';
+import type { NewNode, NodeChange } from '@/lib/core/topology/change-nodes';
 import { nextHostName, suggestHostNodes } from '@/lib/core/topology/change-nodes-defaults';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { type SizedNode, withSizedNodes } from '@/lib/core/topology/change-nodes-memory';
 import type { HostSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
+import { countProblem } from './field-problems';
 import { NoHostsNotice } from './no-hosts-notice';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
-import { NodeRows } from './node-rows';
+import { besideRows, NodeRows } from './node-rows';
 
 interface Choice {
   address: string;
-  datanode: number;
-  computenode: number;
+  datanode: TypedNumber;
+  computenode: TypedNumber;
   controller: boolean;
   zone: string;
   publicName: string;
 }
 
-const whole = (text: string) => Math.min(20, Math.max(0, Math.trunc(Number(text)) || 0));
+const MAX_EACH = 20;
+const counted = [
+  ['datanode', { en: 'Data nodes', zh: '数据节点' }],
+  ['computenode', { en: 'Compute nodes', zh: '计算节点' }],
+] as const;
+
+function suggested(view: SetupView, { add }: NodeChange, choice: Choice): NewNode[] {
+  if (!choice.address || counted.some(([role]) => countProblem(choice[role], 0, MAX_EACH))) return [];
+  const { datanode, computenode, controller, zone } = choice as Choice &
+    Record<'datanode' | 'computenode', number>;
+  const counts = { datanode, computenode, controller: controller ? 1 : 0, ...(zone && { zone }) };
+  return suggestHostNodes(
+    { ...view.spec, nodes: [...view.spec.nodes, ...add] },
+    choice.address,
+    counts,
+    view.claims,
+  );
+}
 
 /** Adds an inventory host, with its agent and nodes, to the pending change. */
 export default function AddHostDialog({ view, nodeChange, onClose, onChange }: NodeChangeProps) {
@@ -32,30 +51,23 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
     ({ address }) => !nodeChange.hosts.some((host) => host.address === address),
   );
   const zones = [...new Set(view.spec.nodes.flatMap((node) => node.zone ?? []))];
-  const suggest = (choice: Choice): NewNode[] => {
-    if (!choice.address) return [];
-    const spec = { ...view.spec, nodes: [...view.spec.nodes, ...nodeChange.add] };
-    const { datanode, computenode, controller, zone } = choice;
-    const counts = { datanode, computenode, controller: controller ? 1 : 0, ...(zone && { zone }) };
-    return suggestHostNodes(spec, choice.address, counts, view.claims);
-  };
-  const [choice, setChoice] = useState<Choice>({
+  const first: Choice = {
     address: free.find((host) => !host.problem)?.address ?? '',
     datanode: 1,
     computenode: 0,
     controller: false,
     zone: zones[0] ?? '',
     publicName: '',
-  });
-  const [nodes, setNodes] = useState<SizedNode[]>(() => suggest(choice));
-  const choose = (change: Partial<Choice>) => {
-    const next = { ...choice, ...change };
-    setChoice(next);
-    setNodes(suggest(next));
   };
-  const name = nextHostName({ hosts: [...view.spec.hosts, ...nodeChange.hosts] });
+  const form = useFields<Choice & { nodes: SizedNode[] }>({
+    ...first,
+    nodes: suggested(view, nodeChange, first),
+  });
+  const { nodes, ...choice } = form.values;
+  const choose = (change: Partial<Choice>) =>
+    form.set({ ...change, nodes: suggested(view, nodeChange, { ...choice, ...change }) });
   const host: HostSpec = {
-    name,
+    name: nextHostName({ hosts: [...view.spec.hosts, ...nodeChange.hosts] }),
     address: choice.address,
     ...(choice.publicName && { publicName: choice.publicName }),
   };
@@ -65,10 +77,8 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
     nodes,
     view.memory,
   );
-  const requested = sizing.nodeChange;
-  const findings = choice.address ? changeFindings(view.spec, requested, view) : [];
+  const findings = choice.address ? changeFindings(view.spec, sizing.nodeChange, view) : [];
   const blocking = forbidsPart(findings) || sizing.memory.some(({ problem }) => problem);
-  const problems = free.filter((each) => each.problem);
   const isReady = free.some(({ address, problem }) => address === choice.address && !problem);
   const why = (!isReady || nodes.length === 0 || blocking) && {
     en: 'Choose a host and the nodes to add, and fix any errors.',
@@ -77,47 +87,20 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
   return (
     <NodeChangeDialog
       title={{ en: 'Add a host', zh: '添加主机' }}
-      findings={findings}
+      form={form}
+      findings={besideRows(findings, nodes)}
       why={why}
       onClose={onClose}
-      onAdd={() => onChange(requested)}
+      onAdd={() => onChange(sizing.nodeChange)}
     >
       <NewHostButton onAdded={([{ address }]) => choose({ address })}>
         {free.length === 0 ? <NoHostsNotice /> : null}
       </NewHostButton>
-      <HostFields view={view} free={free} zones={zones} choice={choice} choose={choose} />
-      <NodeRows clusterId={view.clusterId} nodes={nodes} sizing={sizing} onChange={setNodes} />
-      {problems.length > 0 ? (
-        <ul className="text-sm text-muted">
-          {problems.map((each) => (
-            <li key={each.id}>
-              <span className="font-mono">{each.address}</span>: {each.problem ? t(each.problem) : null}
-            </li>
-          ))}
-        </ul>
-      ) : null}
-    </NodeChangeDialog>
-  );
-}
-
-interface HostFieldsProps {
-  view: SetupView;
-  free: SetupView['candidates'];
-  zones: string[];
-  choice: Choice;
-  choose: (change: Partial<Choice>) => void;
-}
-
-/** Fields for the host and the nodes to put on it. */
-function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
-  const t = useT();
-  return (
-    <>
       <div className="flex flex-wrap gap-4">
         <SelectField
-          label={t({ en: 'Host to add', zh: '要添加的主机' })}
+          label={{ en: 'Host to add', zh: '要添加的主机' }}
           className="w-72"
-          value={choice.address}
+          {...form.field('address')}
           onChange={(e) => choose({ address: e.target.value })}
         >
           <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>
@@ -127,50 +110,57 @@ function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
             </option>
           ))}
         </SelectField>
-        <TextField
-          label={t({ en: 'Data nodes', zh: '数据节点' })}
-          className="w-36"
-          type="number"
-          min={0}
-          max={20}
-          value={choice.datanode}
-          onChange={(e) => choose({ datanode: whole(e.target.value) })}
-        />
-        <TextField
-          label={t({ en: 'Compute nodes', zh: '计算节点' })}
-          className="w-36"
-          type="number"
-          min={0}
-          max={20}
-          value={choice.computenode}
-          onChange={(e) => choose({ computenode: whole(e.target.value) })}
-        />
+        {counted.map(([role, label]) => (
+          <NumberField
+            key={role}
+            {...form.field(role)}
+            label={label}
+            className="w-36"
+            error={countProblem(choice[role], 0, MAX_EACH)}
+            onChange={(count) => choose({ [role]: count })}
+          />
+        ))}
         {zones.length > 0 ? (
           <SelectField
-            label={t({ en: 'Zone', zh: '区域' })}
+            label={{ en: 'Zone', zh: '区域' }}
             className="w-36"
-            value={choice.zone}
+            {...form.field('zone')}
             onChange={(e) => choose({ zone: e.target.value })}
           >
             <Options of={zones} />
           </SelectField>
         ) : null}
         <TextField
-          label={t({ en: 'publicName (optional)', zh: 'publicName（可选）' })}
+          label={{ en: 'publicName (optional)', zh: 'publicName（可选）' }}
           className="w-48"
-          field="publicName"
-          value={choice.publicName}
-          onChange={(e) => choose({ publicName: e.target.value.trim() })}
+          {...form.field('publicName')}
         />
       </div>
       {view.spec.ha ? (
-        <CheckboxField checked={choice.controller} onChange={(controller) => choose({ controller })}>
+        <CheckboxField {...form.box('controller')} onChange={(controller) => choose({ controller })}>
           {t({
             en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add controllers in pairs: one here and one on another host, in the same change',
             zh: '同时在该主机上添加控制节点。添加控制节点会停止整个集群；控制节点数须为奇数，因此请在本次变更中为另一台主机也添加一个',
           })}
         </CheckboxField>
       ) : null}
-    </>
+      <NodeRows
+        clusterId={view.clusterId}
+        nodes={nodes}
+        sizing={sizing}
+        findings={findings}
+        field={form.field}
+      />
+      <ul className="text-sm text-muted empty:hidden">
+        {free.map(
+          ({ id, address, problem }) =>
+            problem && (
+              <li key={id}>
+                <span className="font-mono">{address}</span>: {t(problem)}
+              </li>
+            ),
+        )}
+      </ul>
+    </NodeChangeDialog>
   );
 }

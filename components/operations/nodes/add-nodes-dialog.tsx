@@ -1,11 +1,11 @@
 'use client';
 
-import { useState } from 'react';
+import { NumberField, type TypedNumber } from '@/components/form/number-field';
+import { useFields } from '@/components/form/use-fields';
 import { roleWords } from '@/components/monitoring/picture/role-words';
-import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, Options, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import { changedSpec, type NewNode, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { suggestNodes } from '@/lib/core/topology/change-nodes-defaults';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
@@ -13,8 +13,9 @@ import { type SizedNode, withSizedNodes } from '@/lib/core/topology/change-nodes
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { Role } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
+import { countProblem } from './field-problems';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
-import { NodeRows } from './node-rows';
+import { besideRows, NodeRows } from './node-rows';
 
 const roles: Role[] = ['datanode', 'computenode', 'agent', 'controller'];
 const MAX_EACH = 20;
@@ -22,7 +23,7 @@ const MAX_EACH = 20;
 interface Choice {
   role: Role;
   hosts: string[];
-  each: number;
+  each: TypedNumber;
   computeGroup: string;
   zone: string;
 }
@@ -31,27 +32,28 @@ function suggested(view: SetupView, nodeChange: NodeChange, choice: Choice): New
   // Do not reuse the number of a node that the same change removes.
   const spec = { ...changedSpec(view.spec, nodeChange), nodes: [...view.spec.nodes, ...nodeChange.add] };
   const { role, hosts, each, computeGroup, zone } = choice;
+  if (countProblem(each, 1, MAX_EACH)) return [];
   const more = { ...(role === 'computenode' && computeGroup && { computeGroup }), ...(zone && { zone }) };
-  return suggestNodes(spec, { role, hosts, each, ...more }, view.claims);
+  return suggestNodes(spec, { role, hosts, each: each as number, ...more }, view.claims);
 }
 
 /** Adds nodes on the cluster's existing hosts to the pending change. */
 export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: NodeChangeProps) {
-  const t = useT();
   const hosts = [...view.spec.hosts, ...nodeChange.hosts];
-  const [choice, setChoice] = useState<Choice>(() => ({
+  const first: Choice = {
     role: 'datanode',
     hosts: hosts[0] ? [hosts[0].address] : [],
     each: 1,
     computeGroup: '',
     zone: view.spec.nodes.find((node) => node.zone)?.zone ?? '',
-  }));
-  const [nodes, setNodes] = useState<SizedNode[]>(() => suggested(view, nodeChange, choice));
-  const choose = (change: Partial<Choice>) => {
-    const next = { ...choice, ...change };
-    setChoice(next);
-    setNodes(suggested(view, nodeChange, next));
   };
+  const form = useFields<Choice & { nodes: SizedNode[] }>({
+    ...first,
+    nodes: suggested(view, nodeChange, first),
+  });
+  const { nodes, ...choice } = form.values;
+  const choose = (change: Partial<Choice>) =>
+    form.set({ ...change, nodes: suggested(view, nodeChange, { ...choice, ...change }) });
   const zones = [...new Set(view.spec.nodes.flatMap((node) => node.zone ?? []))];
   const withZone = zones.length > 0 && isWorker(choice);
   const sizing = withSizedNodes(view.spec, nodeChange, nodes, view.memory);
@@ -66,53 +68,52 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
   return (
     <NodeChangeDialog
       title={{ en: 'Add nodes', zh: '添加节点' }}
-      findings={findings}
+      form={form}
+      findings={besideRows(findings, nodes)}
       why={why}
       onClose={onClose}
       onAdd={() => onChange(requested)}
     >
       <div className="flex flex-wrap gap-4">
         <SelectField
-          label={t({ en: 'Role', zh: '类型' })}
+          label={{ en: 'Role', zh: '类型' }}
           className="w-44"
-          value={choice.role}
+          {...form.field('role')}
           onChange={(e) => choose({ role: e.target.value as Role })}
         >
           <WordOptions words={roleWords} of={roles} />
         </SelectField>
-        <TextField
-          label={t({ en: 'Nodes per host', zh: '每台主机的数量' })}
+        <NumberField
+          {...form.field('each')}
+          label={{ en: 'Nodes per host', zh: '每台主机的数量' }}
           className="w-48"
-          type="number"
-          min={1}
-          max={MAX_EACH}
-          value={choice.each}
-          onChange={(e) =>
-            choose({ each: Math.min(MAX_EACH, Math.max(1, Math.trunc(Number(e.target.value)) || 1)) })
-          }
+          error={countProblem(choice.each, 1, MAX_EACH)}
+          onChange={(each) => choose({ each })}
         />
         {choice.role === 'computenode' ? (
           <TextField
-            label={t({ en: 'Compute group (optional)', zh: '计算组（可选）' })}
+            label={{ en: 'Compute group (optional)', zh: '计算组（可选）' }}
             className="w-52"
-            field="computeGroup"
-            value={choice.computeGroup}
-            onChange={(e) => choose({ computeGroup: e.target.value.trim() })}
+            {...form.field('computeGroup')}
+            onChange={(e) => choose({ computeGroup: e.target.value })}
           />
         ) : null}
         {withZone ? (
           <SelectField
-            label={t({ en: 'Zone', zh: '区域' })}
+            label={{ en: 'Zone', zh: '区域' }}
             className="w-40"
-            value={choice.zone}
+            {...form.field('zone')}
             onChange={(e) => choose({ zone: e.target.value })}
           >
             <Options of={zones} />
           </SelectField>
         ) : null}
       </div>
-      <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
-        <legend className="mb-1 font-medium">{t({ en: 'Hosts', zh: '主机' })}</legend>
+      <FieldGroup
+        {...form.group('hosts')}
+        label={{ en: 'Hosts', zh: '主机' }}
+        className="flex flex-wrap gap-x-5 gap-y-1"
+      >
         {hosts.map((host) => (
           <CheckboxField
             key={host.address}
@@ -122,8 +123,14 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
             {host.name} <span className="font-mono text-sm text-muted">{host.address}</span>
           </CheckboxField>
         ))}
-      </fieldset>
-      <NodeRows clusterId={view.clusterId} nodes={nodes} sizing={sizing} onChange={setNodes} />
+      </FieldGroup>
+      <NodeRows
+        clusterId={view.clusterId}
+        nodes={nodes}
+        sizing={sizing}
+        findings={findings}
+        field={form.field}
+      />
     </NodeChangeDialog>
   );
 }

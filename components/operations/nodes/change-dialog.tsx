@@ -1,6 +1,6 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { LostTables } from '@/components/operations/cluster-actions/lost-tables';
 import { DocumentDiffs } from '@/components/operations/configure/document-diffs';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
@@ -58,10 +58,9 @@ export default function ChangeDialog(props: Props) {
       (alias) =>
         remove.includes(alias) && !add.some((node) => node.alias === alias) && !view.online?.includes(alias),
     );
-  const [rehearse, setRehearse] = useState(ha);
-  const [start, setStart] = useState(true);
-  const [restart, setRestart] = useState<InputOf<'setup'>['restart']>('later');
-  const [password, setPassword] = useState('');
+  const form = useFields({ rehearse: ha, start: true, restarts: false, password: '' });
+  const { rehearse, start, restarts, password } = form.values;
+  const restart = restarts ? 'rolling' : 'later';
   return (
     <OperationDialog
       kind="setup"
@@ -74,10 +73,11 @@ export default function ChangeDialog(props: Props) {
       // After its rehearsal the change is still pending.
       onBegun={rehearse ? undefined : onBegun}
       onClose={onClose}
+      fields={form}
       form={
         <>
           {ha ? (
-            <CheckboxField checked={rehearse === true} onChange={setRehearse}>
+            <CheckboxField {...form.box('rehearse')}>
               {t({
                 en: 'Rehearsal only: enable high availability, check that it works, then return to a single controller',
                 zh: '仅演练：启用高可用并验证，然后回退到单控制节点',
@@ -86,12 +86,41 @@ export default function ChangeDialog(props: Props) {
           ) : null}
           {leaving.length > 0 ? <LostTables clusterId={clusterId} nodes={leaving} /> : null}
           {add.some(isWorker) && changeMethod(view.spec, nodeChange).way !== 'full-stop' ? (
-            <CheckboxField checked={start} onChange={setStart}>
+            <CheckboxField {...form.box('start')}>
               {t({ en: 'Start the new data and compute nodes', zh: '启动新的数据节点和计算节点' })}
             </CheckboxField>
           ) : null}
         </>
       }
+      choices={(shown) => (
+        <>
+          {shown.restart.length > 0 ? (
+            <CheckboxField {...form.box('restarts', 'restart')}>
+              {t({
+                en: 'Restart the controllers now, one at a time. If you clear this box, you must restart them later',
+                zh: '立即逐个重启控制节点；若不勾选，须稍后自行重启',
+              })}
+            </CheckboxField>
+          ) : null}
+          {shown.account && role !== 'administrator' ? (
+            <TextField
+              {...form.field('password')}
+              className="max-w-sm"
+              label={{
+                en: `Password of ${shown.account} on the cluster`,
+                zh: `集群账户 ${shown.account} 的密码`,
+              }}
+              help={{
+                en: 'Deck needs this password to sign in to the new nodes. For security, only an administrator can let Deck send the saved password to a new address. Type the password, or ask an administrator to apply this change.',
+                zh: 'Deck 需要此密码登录新节点。为安全起见，新地址经管理员确认之前，Deck 不会向其发送已保存的密码。请输入密码，或请管理员执行此变更。',
+              }}
+              type="password"
+              required
+              autoComplete="off"
+            />
+          ) : null}
+        </>
+      )}
     >
       {(shown) => (
         <>
@@ -106,36 +135,6 @@ export default function ChangeDialog(props: Props) {
             <Panel title={t({ en: 'Configuration', zh: '配置变更' })}>
               <DocumentDiffs diffs={shown.diffs} />
             </Panel>
-          ) : null}
-          {shown.restart.length > 0 ? (
-            <CheckboxField
-              checked={restart === 'rolling'}
-              onChange={(now) => setRestart(now ? 'rolling' : 'later')}
-            >
-              {t({
-                en: 'Restart the controllers now, one at a time. If you clear this box, you must restart them later',
-                zh: '立即逐个重启控制节点；若不勾选，须稍后自行重启',
-              })}
-            </CheckboxField>
-          ) : null}
-          {shown.account && role !== 'administrator' ? (
-            <TextField
-              className="max-w-sm"
-              label={t({
-                en: `Password of ${shown.account} on the cluster`,
-                zh: `集群账户 ${shown.account} 的密码`,
-              })}
-              help={t({
-                en: 'Deck needs this password to sign in to the new nodes. For security, only an administrator can let Deck send the saved password to a new address. Type the password, or ask an administrator to apply this change.',
-                zh: 'Deck 需要此密码登录新节点。为安全起见，新地址经管理员确认之前，Deck 不会向其发送已保存的密码。请输入密码，或请管理员执行此变更。',
-              })}
-              field="password"
-              type="password"
-              required
-              value={password}
-              onChange={(e) => setPassword(e.target.value)}
-              autoComplete="off"
-            />
           ) : null}
         </>
       )}

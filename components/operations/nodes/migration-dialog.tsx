@@ -2,8 +2,10 @@
 
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
-import { CheckboxField, SelectField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, SelectField } from '@/components/ui/field';
+import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
@@ -30,10 +32,11 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
   const { counts, replaces } = migration;
   const hosts = locationsOf(view, nodeChange).filter(({ address }) => !migration.except.includes(address));
   const ready = hosts.filter(({ problem }) => !problem).map(({ address }) => address);
-  const [ticked, setTicked] = useState<string[]>([]);
+  // No value can be wrong.
+  const form = useFields({ ticked: [] as string[], replaced: '' });
+  const { ticked, replaced } = form.values;
   // A host that was just added is ticked before its checks are known here.
   const chosen = ticked.filter((address) => ready.includes(address));
-  const [replaced, setReplaced] = useState('');
   const [rebuilds, setRebuilds] = useState(false);
   const { clusterId } = view;
   if (rebuilds)
@@ -55,13 +58,11 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
     !changes && choosing(counts),
     forbidsPart(findings) && { en: 'Fix the errors above first.', zh: '请先修正上述错误。' },
   ].find(Boolean);
-  const choose = (address: string, on: boolean) =>
-    setTicked((now) =>
-      on ? [...(counts?.[0] === 1 ? [] : now), address] : now.filter((each) => each !== address),
-    );
+  const tick = (all: string[]) => form.set({ ticked: counts?.[0] === 1 ? all.slice(-1) : all });
   return (
     <NodeChangeDialog
       title={migration.title}
+      form={form}
       findings={findings}
       why={why}
       onClose={onClose}
@@ -70,10 +71,9 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
       <p>{t(migration.about)}</p>
       {replaces ? (
         <SelectField
-          label={t({ en: 'Server to replace', zh: '要替换的服务器' })}
+          {...form.field('replaced')}
+          label={{ en: 'Server to replace', zh: '要替换的服务器' }}
           className="w-72"
-          value={replaced}
-          onChange={(e) => setReplaced(e.target.value)}
         >
           <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>
           {view.spec.hosts.map(({ name, address }) => (
@@ -82,31 +82,27 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
         </SelectField>
       ) : null}
       {migration.isLost ? (
-        <RebuildOffer
-          key={replaced}
-          clusterId={clusterId}
-          host={replaced}
-          onRebuild={() => setRebuilds(true)}
-        />
+        <RebuildOffer clusterId={clusterId} host={replaced} onRebuild={() => setRebuilds(true)} />
       ) : null}
-      <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
-        <legend className="mb-1 font-medium">{t(choosing(counts))}</legend>
+      <FieldGroup
+        {...form.group('ticked')}
+        label={choosing(counts)}
+        className="flex flex-wrap gap-x-5 gap-y-1"
+      >
         {hosts.map(({ address, problem }) => (
           <CheckboxField
             key={address}
             checked={chosen.includes(address)}
             disabled={problem !== undefined}
-            onChange={(on) => choose(address, on)}
+            onChange={() => tick(toggled(ticked, address))}
           >
             <span className="font-mono text-sm">{address}</span>
             {problem ? <span className="text-muted"> ({t(problem)})</span> : null}
           </CheckboxField>
         ))}
-      </fieldset>
+      </FieldGroup>
       <NewHostButton
-        onAdded={(added) => {
-          for (const { address } of added) choose(address, true);
-        }}
+        onAdded={(added) => tick([...new Set([...ticked, ...added.map(({ address }) => address)])])}
       >
         {ready.length < (counts?.[0] ?? 2) ? <NoHostsNotice /> : null}
       </NewHostButton>

@@ -5,7 +5,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
-import { Form } from '@/components/ui/form';
+import { Form, type FormBinding } from '@/components/ui/form';
 import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -22,6 +22,8 @@ export interface NodeChangeProps {
 
 interface Props {
   title: Text;
+  form: FormBinding;
+  /** Those that no field shows. */
   findings: Finding[];
   /** Why it cannot be added yet. */
   why: Text | false | undefined;
@@ -31,11 +33,11 @@ interface Props {
 }
 
 /** Dialog for one part of a change, with live findings. Mount it to open it. */
-export function NodeChangeDialog({ title, findings, why, onAdd, onClose, children }: Props) {
+export function NodeChangeDialog({ title, form, findings, why, onAdd, onClose, children }: Props) {
   const t = useT();
   return (
     <Dialog open wide onClose={onClose} title={t(title)}>
-      <Form className="flex flex-col gap-4" onSubmit={onAdd}>
+      <Form form={form} className="flex flex-col gap-4" onSubmit={onAdd}>
         {children}
         <div aria-live="polite">
           <FindingList findings={findings} />

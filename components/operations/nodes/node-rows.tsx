@@ -1,28 +1,34 @@
 'use client';
 
-import { type ReactNode, useId } from 'react';
+import type { ReactNode } from 'react';
+import { NumberField, typedNumber } from '@/components/form/number-field';
 import { roleWords } from '@/components/monitoring/picture/role-words';
+import { TextField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
+import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
-import type { NodeMemory, SizedNode, Sizing } from '@/lib/core/topology/change-nodes-memory';
+import type { SizedNode, Sizing } from '@/lib/core/topology/change-nodes-memory';
 import { isWorker } from '@/lib/core/topology/nodes';
+import { fieldOf, portProblem } from './field-problems';
 
-const cell =
-  'h-7 rounded border border-line-strong bg-panel px-1.5 font-mono text-sm aria-invalid:border-failed';
+const cell = 'max-w-48 [&>input]:h-7 [&>input]:font-mono [&>input]:text-sm [&>label]:sr-only';
 
 interface Props {
   clusterId: string;
   nodes: SizedNode[];
   sizing: Sizing;
-  onChange: (nodes: SizedNode[]) => void;
+  findings: Finding[];
+  field: (name: `nodes.${number}.${'alias' | 'port' | 'memory'}`) => { onChange(next: unknown): void };
 }
 
+/** Returns the findings that no field of these rows shows. */
+export const besideRows = (findings: Finding[], nodes: SizedNode[]): Finding[] =>
+  findings.filter((each) => !(fieldOf(each) && nodes.some(({ alias }) => alias === each.alias)));
+
 /** The nodes that a dialog would add, with editable suggestions for alias, port and memory. */
-export function NodeRows({ clusterId, nodes, sizing, onChange }: Props): ReactNode {
+export function NodeRows({ clusterId, nodes, sizing, findings, field }: Props): ReactNode {
   const t = useT();
-  const set = (index: number, change: Partial<SizedNode>) =>
-    onChange(nodes.map((node, at) => (at === index ? { ...node, ...change } : node)));
   if (nodes.length === 0) return null;
   const heads = [
     t({ en: 'Alias', zh: '别名' }),
@@ -38,32 +44,38 @@ export function NodeRows({ clusterId, nodes, sizing, onChange }: Props): ReactNo
           // biome-ignore lint/suspicious/noArrayIndexKey: alias and port are what is being typed, the row is the only stable identity
           <tr key={at} className="*:align-baseline">
             <Td className="px-1.5 py-1">
-              <input
-                className={`${cell} w-40`}
-                aria-label={t({ en: `Alias of node ${at + 1}`, zh: `第 ${at + 1} 个节点的别名` })}
-                value={node.alias}
-                onChange={(e) => set(at, { alias: e.target.value.trim() })}
+              <TextField
+                {...field(`nodes.${at}.alias`)}
+                className={`${cell} [&>input]:w-40`}
+                label={{ en: `Alias of node ${at + 1}`, zh: `第 ${at + 1} 个节点的别名` }}
+                error={
+                  findings.find((each) => each.alias === node.alias && fieldOf(each) === 'alias')?.message
+                }
               />
             </Td>
             <Td className="whitespace-nowrap">{t(roleWords[node.role])}</Td>
             <Td className="font-mono text-sm">{node.host}</Td>
             <Td className="px-1.5 py-1">
-              <input
-                className={`${cell} w-20`}
-                type="number"
-                min={1}
-                max={65535}
-                aria-label={t({ en: `Port of node ${at + 1}`, zh: `第 ${at + 1} 个节点的端口` })}
+              <NumberField
+                {...field(`nodes.${at}.port`)}
+                className={`${cell} [&>input]:w-20`}
+                label={{ en: `Port of node ${at + 1}`, zh: `第 ${at + 1} 个节点的端口` }}
                 value={node.port}
-                onChange={(e) => set(at, { port: Math.trunc(Number(e.target.value)) })}
+                error={portProblem(findings, node.alias, node.port)}
               />
             </Td>
             {isWorker(node) ? (
               <Td className="w-56 px-1.5 py-1">
-                <MemoryField
-                  number={at + 1}
-                  memory={sizing.memory[at]}
-                  onType={(memory) => set(at, { memory })}
+                <NumberField
+                  {...field(`nodes.${at}.memory`)}
+                  decimal
+                  empty="undefined"
+                  className={`${cell} [&>input]:w-20`}
+                  label={{ en: `Memory of node ${at + 1}, in GB`, zh: `第 ${at + 1} 个节点的内存（GB）` }}
+                  placeholder={t({ en: 'not set', zh: '未设置' })}
+                  value={typedNumber(sizing.memory[at]?.value ?? '', 'undefined')}
+                  error={sizing.memory[at]?.problem}
+                  onChange={(gb) => field(`nodes.${at}.memory`).onChange(String(gb ?? ''))}
                 />
               </Td>
             ) : (
@@ -73,34 +85,6 @@ export function NodeRows({ clusterId, nodes, sizing, onChange }: Props): ReactNo
         ))}
       </Table>
       <HostMemory clusterId={clusterId} hosts={sizing.hosts} />
-    </>
-  );
-}
-
-interface FieldProps {
-  number: number;
-  memory: NodeMemory | undefined;
-  onType: (value: string) => void;
-}
-
-function MemoryField({ number, memory, onType }: FieldProps): ReactNode {
-  const t = useT();
-  const id = useId();
-  return (
-    <>
-      <input
-        className={`${cell} w-20`}
-        inputMode="decimal"
-        aria-label={t({ en: `Memory of node ${number}, in GB`, zh: `第 ${number} 个节点的内存（GB）` })}
-        aria-invalid={memory?.problem && true}
-        aria-describedby={id}
-        placeholder={t({ en: 'not set', zh: '未设置' })}
-        value={memory?.value ?? ''}
-        onChange={(e) => onType(e.target.value.normalize('NFKC').trim())}
-      />
-      <p id={id} aria-live="polite" className="not-empty:pt-1 text-sm text-failed">
-        {memory?.problem ? t(memory.problem) : null}
-      </p>
     </>
   );
 }

@@ -1,7 +1,6 @@
 'use client';
 
-import { useEffect, useRef, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { useCheck } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -13,19 +12,12 @@ interface Props {
   onRebuild: () => void;
 }
 
-/** A server that is back at its address needs no spare. Mount it again for each host. */
+/** A server that is back at its address needs no spare. */
 export function RebuildOffer({ clusterId, host, onRebuild }: Props) {
   const t = useT();
-  const [isMissing, setMissing] = useState(false);
-  const checking = useAction('reviewOperation', {
-    done: ({ shown }) => setMissing((shown as { isMissing?: boolean } | undefined)?.isMissing === true),
-  });
   const input = { clusterId, host };
-  const asked = useRef(false);
-  useEffect(() => {
-    if (host && !asked.current) checking.run({ kind: 'rebuild-host', input });
-    asked.current = true;
-  });
+  const { data } = useCheck('reviewOperation', host ? { kind: 'rebuild-host', input } : undefined);
+  const isMissing = (data?.shown as { isMissing?: boolean } | undefined)?.isMissing;
   return (
     <Notice action={<Button onClick={onRebuild}>{t({ en: 'Rebuild the host…', zh: '重建主机…' })}</Button>}>
       {t(

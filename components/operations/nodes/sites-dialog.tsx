@@ -1,14 +1,15 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
+import { NumberField } from '@/components/form/number-field';
+import { useFields } from '@/components/form/use-fields';
 import { SelectField, TextField } from '@/components/ui/field';
+import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
-import { completedSites } from '@/lib/core/topology/change-sites';
-import { nodesOn } from '@/lib/core/topology/nodes';
+import { addressAfter, completedSites } from '@/lib/core/topology/change-sites';
+import { fieldOf, portProblem } from './field-problems';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
-
-type Typed = Record<string, string>;
 
 /** Asks for new ports and addresses, one host at a time. It opens on `first`, or the first selected node's host. */
 export default function SitesDialog(
@@ -17,26 +18,33 @@ export default function SitesDialog(
   const { view, nodeChange, selected, first, onClose, onChange } = props;
   const t = useT();
   const { spec } = view;
-  const [host, setHost] = useState(
-    spec.nodes.find(({ alias }) => alias === selected[0])?.host ?? first ?? spec.hosts[0]?.address ?? '',
-  );
-  const [ports, setPorts] = useState<Typed>(
-    Object.fromEntries(nodeChange.add.map(({ alias, port }) => [alias, String(port)])),
-  );
-  const [addresses, setAddresses] = useState<Typed>(
-    Object.fromEntries(nodeChange.addresses?.map((each) => [each.host, each.address]) ?? []),
-  );
-  const add = spec.nodes.flatMap((node) => {
-    const port = Number(ports[node.alias]?.normalize('NFKC') ?? node.port) || 0;
-    return port === node.port ? [] : [{ ...node, port }];
+  const form = useFields({
+    host:
+      spec.nodes.find(({ alias }) => alias === selected[0])?.host ?? first ?? spec.hosts[0]?.address ?? '',
+    nodes: spec.nodes.map((node) => ({
+      ...node,
+      port: nodeChange.add.find(({ alias }) => alias === node.alias)?.port ?? node.port,
+    })),
+    addresses: spec.hosts.map(({ address }) => ({
+      host: address,
+      address: addressAfter(nodeChange, address),
+    })),
   });
+  const { host, nodes, addresses } = form.values;
+  const add = nodes.filter((node) =>
+    spec.nodes.some(({ alias, port }) => alias === node.alias && port !== node.port),
+  );
   const requested = completedSites(spec, {
     hosts: [],
     add,
     remove: add.map(({ alias }) => alias),
-    addresses: Object.entries(addresses).map(([from, to]) => ({ host: from, address: to.trim() })),
+    addresses,
   });
   const findings = changeFindings(spec, requested, view);
+  const ofAddress = findings.find((each) => fieldOf(each) === 'address' && each.host === host);
+  const isAtField = (each: Finding): boolean =>
+    each === ofAddress ||
+    (fieldOf(each) === 'port' && nodes.some((node) => node.host === host && node.alias === each.alias));
   const why =
     requested.add.length === 0
       ? { en: 'Enter a new port or address', zh: '请输入新的端口或地址' }
@@ -44,7 +52,8 @@ export default function SitesDialog(
   return (
     <NodeChangeDialog
       title={{ en: 'Change ports or addresses', zh: '修改端口或地址' }}
-      findings={findings}
+      form={form}
+      findings={findings.filter((each) => !isAtField(each))}
       why={why}
       onClose={onClose}
       onAdd={() => onChange(requested)}
@@ -56,35 +65,32 @@ export default function SitesDialog(
         })}
       </p>
       <div className="grid gap-4 sm:grid-cols-2">
-        <SelectField
-          label={t({ en: 'Host', zh: '主机' })}
-          value={host}
-          onChange={(e) => setHost(e.target.value)}
-        >
+        <SelectField {...form.field('host')} label={{ en: 'Host', zh: '主机' }}>
           {spec.hosts.map(({ name, address }) => (
             <option key={address} value={address}>{`${name} (${address})`}</option>
           ))}
         </SelectField>
         <TextField
-          label={t({ en: 'Address for nodes', zh: '节点地址' })}
-          help={t({
+          {...form.field(`addresses.${addresses.findIndex((each) => each.host === host)}.address`)}
+          label={{ en: 'Address for nodes', zh: '节点地址' }}
+          help={{
             en: 'The host must already have it. The old one may be gone. An SSH address that was the same changes too.',
             zh: '主机须已配置此地址，原地址可以已不存在。相同的 SSH 地址会一并修改。',
-          })}
-          value={addresses[host] ?? host}
-          onChange={(e) => setAddresses({ ...addresses, [host]: e.target.value })}
+          }}
+          error={ofAddress?.message}
         />
       </div>
       <div className="grid grid-cols-2 gap-4 sm:grid-cols-4">
-        {nodesOn(spec, host).map(({ alias, port }) => (
-          <TextField
-            key={alias}
-            label={t({ en: `Port of ${alias}`, zh: `${alias} 的端口` })}
-            inputMode="numeric"
-            value={ports[alias] ?? port}
-            onChange={(e) => setPorts({ ...ports, [alias]: e.target.value })}
-          />
-        ))}
+        {nodes.map(({ alias, port, host: on }, at) =>
+          on === host ? (
+            <NumberField
+              key={alias}
+              {...form.field(`nodes.${at}.port`)}
+              label={{ en: `Port of ${alias}`, zh: `${alias} 的端口` }}
+              error={portProblem(findings, alias, port)}
+            />
+          ) : null,
+        )}
       </div>
     </NodeChangeDialog>
   );

@@ -1,6 +1,7 @@
 'use client';
 
-import { useCallback, useEffect, useState } from 'react';
+import { useMemo } from 'react';
+import { useTabState } from '@/components/form/use-tab-state';
 import { siteOf } from '@/lib/core/config/site';
 import type { NewNode, NodeChange } from '@/lib/core/topology/change-nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
@@ -33,20 +34,9 @@ function stillOpen(nodeChange: NodeChange, spec: ClusterSpec): NodeChange {
 
 /** The pending node change, stored in the browser tab so that it survives navigation. */
 export function useNodeChange(clusterId: string, spec: ClusterSpec) {
-  const key = `deck-setup:${clusterId}`;
-  const [nodeChange, setNodeChange] = useState(nothing);
-  useEffect(() => {
-    const kept = sessionStorage.getItem(key);
-    if (kept) setNodeChange(withOwnLines(stillOpen(JSON.parse(kept) as NodeChange, spec)));
-  }, [key, spec]);
-  const change = useCallback(
-    (asked: NodeChange) => {
-      const next = withOwnLines(asked);
-      setNodeChange(next);
-      sessionStorage.setItem(key, JSON.stringify(next));
-    },
-    [key],
-  );
+  const { value, update } = useTabState(`deck-setup:${clusterId}`, nothing);
+  const nodeChange = useMemo(() => withOwnLines(stillOpen(value, spec)), [value, spec]);
+  const change = (next: NodeChange): void => update(() => next);
   return {
     nodeChange,
     isEmpty: nodeChange.add.length + nodeChange.remove.length === 0,

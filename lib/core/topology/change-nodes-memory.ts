@@ -81,7 +81,8 @@ function linesFor(spec: ClusterSpec, node: NewNode, gb: number): NonNullable<Nod
 
 function valueProblem(spec: ClusterSpec, node: NewNode, value: string, licenceGb: number): Text | undefined {
   const gb = Number(value);
-  if (value === '' ? numberIn(spec, node) === 0 : gb > 0 && gb === numberIn(spec, node)) return undefined;
+  if (value === '' ? numberIn(spec, node) === 0 : gb > 0 && value === String(numberIn(spec, node)))
+    return undefined;
   const hasCache = node.role === 'datanode' || numberIn(spec, node, 'computeNodeMemCacheSize') > 0;
   const least = hasCache ? LEAST_WORKER_GB : LEAST_NODE_GB;
   if (!/^\d{1,6}(\.\d{1,3})?$/.test(value) || gb < least)

@@ -31,6 +31,7 @@ function* addressFindings({ hosts }: ClusterSpec, { addresses = [] }: NodeChange
         en: `${host} cannot get the address “${address}”: ${problem.en}.`,
         zh: `无法将 ${host} 的地址改为“${address}”：${problem.zh}。`,
         remedy: { en: 'Correct the address.', zh: '请更正地址。' },
+        host,
       });
   }
 }
@@ -52,8 +53,8 @@ export function siteFindings(spec: ClusterSpec, change: NodeChange, claims: Clai
   return pairs.flatMap(({ from, to: { alias, host, port } }) => {
     if (!Number.isInteger(port) || port < 1 || port > 65535)
       return finding.error('V-TOP-04', {
-        en: `${port} is not a valid port`,
-        zh: `${port} 不是合法的端口`,
+        en: `“${port}” is not a valid port`,
+        zh: `“${port}”不是合法的端口`,
         alias,
       });
     const clash = nodes.find((other) => other.alias !== alias && other.host === host && other.port === port);

@@ -5,6 +5,7 @@ import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import type { Finding } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { blockingRuns } from '@/lib/runs/transitions';
 import { inspectContainers } from '@/lib/safety/next-start/containers/inspect';
@@ -52,6 +53,7 @@ async function check(clusterId: string): Promise<void> {
     ),
     images: [...new Set(all.filter(isSeen).flatMap(({ present }) => present?.image ?? []))],
   });
+  if (JSON.stringify(findings) !== JSON.stringify(before)) announce(['health'], [clusterId]);
 }
 
 /** Updates the report, unless the cluster has no containers or a run is changing it. */

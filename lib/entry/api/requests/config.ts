@@ -5,6 +5,7 @@ import { listRevisions } from '@/lib/cluster/revisions/history';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { settleRevisions } from '@/lib/cluster/revisions/store';
 import { hideSecrets } from '@/lib/core/config/secret-values';
+import type { Subject } from '@/lib/core/subjects';
 import { RevisionInput } from '@/lib/operations/configure/schemas';
 import { shownConfig, shownDrift, shownRevision } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';
@@ -108,10 +109,13 @@ async function revisionPage({ clusterId, ...paging }: Paging & { clusterId: stri
 }
 
 const read = { method: 'GET', tag: 'Configuration', role: 'viewer' } as const;
+/** A run that fails records nothing, but it may have changed files, and its revision then counts as failed. */
+const WITH_RUNS: Subject[] = ['config', 'runs'];
 
 export const config = {
   getConfig: request({
     ...read,
+    subjects: WITH_RUNS,
     path: '/clusters/{clusterId}/config',
     summary: 'Read the current config files',
     description:
@@ -137,6 +141,7 @@ export const config = {
   }),
   getDrift: request({
     ...read,
+    subjects: ['config', 'health'],
     path: '/clusters/{clusterId}/config/drift',
     summary: 'Get the result of the last check for changes made outside Deck',
     output: Drift,
@@ -154,6 +159,7 @@ export const config = {
   /** The revisions with their edits, and the nodes that wait for a restart. */
   getConfigHistory: request({
     ...read,
+    subjects: WITH_RUNS,
     input: OfCluster,
     async run({ clusterId }) {
       const [revisions, marks] = await Promise.all([listRevisions(clusterId), restartMarks(clusterId)]);
@@ -162,6 +168,7 @@ export const config = {
   }),
   getRevision: request({
     ...read,
+    subjects: WITH_RUNS,
     path: '/clusters/{clusterId}/config/revisions/{number}',
     summary: 'Get a configuration revision with its changes and files',
     input: RevisionInput,

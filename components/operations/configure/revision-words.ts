@@ -1,43 +1,6 @@
-'use client';
-
-import { useRequest } from '@/components/form/use-request';
 import type { Tone } from '@/components/ui/badge';
 import type { RevisionKind, RevisionStatus } from '@/lib/cluster/revisions/types';
 import type { Text } from '@/lib/core/text';
-import type { ResultOf } from '@/lib/entry/api/requests';
-
-/** Returns the history's refetch interval in ms. It is short while a node awaits a restart or a revision is being applied. */
-const askAgainMs = (history: ResultOf<'getConfigHistory'> | undefined): number =>
-  history && (history.marks.length > 0 || history.revisions.some(({ status }) => status === 'pending'))
-    ? 5000
-    : 60_000;
-
-/** Reads the revisions of a cluster, newest first, and the nodes that wait for a restart. */
-export function useRevisions(clusterId: string) {
-  return useRequest(
-    'getConfigHistory',
-    { clusterId },
-    {
-      refetchInterval: ({ state }) => askAgainMs(state.data),
-    },
-  );
-}
-
-/** Reads one revision with its texts. */
-export function useRevision(clusterId: string, number: number) {
-  return useRequest('getRevision', { clusterId, number });
-}
-
-/** Reads the result of the last comparison of inventory, Raft group and files. */
-export function useDrift(clusterId: string) {
-  return useRequest(
-    'getDrift',
-    { clusterId },
-    {
-      refetchInterval: 60_000,
-    },
-  );
-}
 
 const revisionKinds: Record<RevisionKind, Text> = {
   first: { en: 'initial', zh: '初始' },
