@@ -133,11 +133,11 @@ function TakeOverForm({ cluster, hostIds, scannedAt }: Props) {
           />
           <TextField
             className="w-48"
-            label={(
+            label={
               cluster.paths
                 ? { en: 'DolphinDB account', zh: 'DolphinDB 账户' }
-                : { en: 'Account on the cluster', zh: '集群账户' },
-            )}
+                : { en: 'Account on the cluster', zh: '集群账户' }
+            }
             required
             disabled={forbidden}
             {...form.field('user')}
