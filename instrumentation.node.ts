@@ -19,6 +19,7 @@ import { deckVersion } from '@/lib/core/version';
 import { startAuditIndex } from '@/lib/entry/audit/search-index';
 import { startHealthChecks } from '@/lib/health/boot';
 import { startReports } from '@/lib/health/reports/boot';
+import { nameCookies } from '@/lib/identity/auth/session-cookie';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
 import { startUserChecks } from '@/lib/identity/sign-in/check-users';
 import { clockHold, differingHostTime } from '@/lib/inventory/hosts/clocks';
@@ -86,6 +87,7 @@ async function initialize(): Promise<void> {
   await keepSteadyTime(await term?.now());
   await sealStored();
   await migrateStored();
+  await nameCookies();
   if (process.env.DECK_TLS_CERT) await noteHttpsDefault(db());
   await clearPartialUploads();
   wireSources();

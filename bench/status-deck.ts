@@ -1,4 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto';
+import { cookiePrefix } from '@/lib/identity/auth/session-cookie';
 import { db } from '@/lib/platform/db/client';
 import { derivedKey } from '@/lib/platform/secrets/seal';
 import { newDataDir } from '@/lib/testing/empty-database';
@@ -22,7 +23,7 @@ async function cookieFor(): Promise<string> {
   const expiresAt = new Date(Date.now() + 24 * 3_600_000);
   await db().session.create({ data: { id: token, token, userId: user.id, expiresAt } });
   const signature = createHmac('sha256', derivedKey('sign-in')).update(token).digest('base64');
-  return `deck.session_token=${encodeURIComponent(`${token}.${signature}`)}`;
+  return `${cookiePrefix()}.session_token=${encodeURIComponent(`${token}.${signature}`)}`;
 }
 
 /** Starts the built server on the data directory, as `npm start` would serve it. */

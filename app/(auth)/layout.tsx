@@ -1,6 +1,7 @@
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { AddressNotice } from '@/components/entry/shell/address-notice';
+import { GuestPage } from '@/components/entry/shell/guest-page';
 import { Mark } from '@/components/entry/shell/mark';
 import { Preferences } from '@/components/entry/shell/preferences';
 import { env } from '@/lib/core/env';
@@ -16,6 +17,7 @@ export default async function AuthLayout({ children }: { children: ReactNode }) 
       <AddressNotice deckUrl={env().DECK_URL} host={host} />
       <div className="w-full max-w-sm rounded border border-line bg-panel p-6">{children}</div>
       <Preferences />
+      <GuestPage />
       <p className="text-xs text-muted">v{deckVersion}</p>
     </main>
   );

@@ -23,7 +23,6 @@ import { ownState } from '@/lib/monitoring/status/own-state';
 import { liveNow } from '@/lib/monitoring/status/status';
 import { shownHold } from '@/lib/platform/settings/restore-hold';
 import { keyState } from '@/lib/platform/settings/saved-key';
-import { signOutAction } from './actions';
 
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const user = await currentUser();
@@ -44,7 +43,7 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
             {t({ en: 'Skip to content', zh: '跳到正文' })}
           </a>
           <Sidebar access={user.access}>
-            <UserMenu name={user.name} role={role} signOut={signOutAction} />
+            <UserMenu name={user.name} role={role} />
           </Sidebar>
           <main id="main" className="min-w-0 p-3 md:p-5">
             <DiskNotice diskFull={diskFull} />

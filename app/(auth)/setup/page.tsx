@@ -5,10 +5,8 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { publicError } from '@/lib/core/http/http';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { needsFirstUser } from '@/lib/identity/auth/create-user';
-import { passwordHelp } from '@/lib/identity/auth/password-rules';
 import { requireSafeName } from '@/lib/identity/auth/setup-name';
 import { needsSetupToken } from '@/lib/identity/auth/setup-token';
-import { setupAction } from '../actions';
 
 export const metadata: Metadata = { title: 'First administrator · 首个管理员' };
 
@@ -19,15 +17,11 @@ export default async function SetupPage() {
   if (refused) return <ErrorNotice error={withRemedies(refused)} />;
   return (
     <AuthForm
-      action={setupAction}
-      title={{ en: 'Create the first administrator', zh: '创建首个管理员' }}
+      isSetup
       lead={{
         en: 'Deck has no users yet. After you create this administrator account, you can use it to add other users.',
         zh: 'Deck 中还没有用户。创建此管理员账户后，即可用它添加其他用户。',
       }}
-      button={{ en: 'Create and sign in', zh: '创建并登录' }}
-      passwordHelp={passwordHelp}
-      newPassword
       askToken={askToken}
     />
   );

@@ -11,7 +11,6 @@ import { returnUrl } from '@/lib/identity/auth/return-url';
 import { currentUser } from '@/lib/identity/auth/session';
 import { oidcFailure } from '@/lib/identity/sign-in/oidc/flow';
 import { providerView } from '@/lib/identity/sign-in/providers';
-import { signInAction } from '../actions';
 
 export const metadata: Metadata = { title: 'Sign in · 登录' };
 
@@ -33,13 +32,7 @@ export default async function SignInPage(props: {
   const start = new URL(`/sign-in/oidc?back=${encodeURIComponent(back)}`, env().DECK_URL);
   return (
     <div className="flex flex-col gap-4">
-      <AuthForm
-        action={signInAction}
-        back={back}
-        title={{ en: 'Sign in', zh: '登录' }}
-        lead={ldap?.enabled ? directoryHint : undefined}
-        button={{ en: 'Sign in', zh: '登录' }}
-      />
+      <AuthForm back={back} lead={ldap?.enabled ? directoryHint : undefined} />
       {oidc?.enabled ? (
         <div className="flex flex-col gap-4 border-line border-t pt-4">
           <ErrorNotice error={query.failed ? withRemedies(await oidcFailure.read()) : undefined} />

@@ -1,14 +1,17 @@
 'use client';
 
+import { keepPreviousData } from '@tanstack/react-query';
+import { useParams } from 'next/navigation';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { shownError, useRequest } from '@/components/form/use-request';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/core/i18n/client';
 import { type Hit, MAX_QUERY_LENGTH } from '@/lib/entry/search/types';
-import { useSearch } from './use-search';
 import { countWords, kindWords, unlistedWords } from './words';
 
+const AGAIN_MS = 700;
 const STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
 
 const keyOf = ({ href, title, kind }: Hit) => `${kind} ${href} ${title.en}`;
@@ -22,11 +25,23 @@ export default function SearchDialog({ typed, onClose }: { typed: string; onClos
   // By key, because tables that arrive later can move a result.
   const [chosen, setChosen] = useState<string>();
   const [isEntered, setEntered] = useState(false);
-  const { query: answered, result, error } = useSearch(query);
+  const { clusterId: current = '' } = useParams<{ clusterId?: string }>();
+  const search = useRequest(
+    'search',
+    { q: query, current },
+    {
+      placeholderData: keepPreviousData,
+      refetchInterval: ({ state }) => (state.data?.isListing ? AGAIN_MS : false),
+      gcTime: 0,
+      retry: false,
+    },
+  );
+  const result = search.data;
+  const error = search.error ? shownError(search.error) : undefined;
   const hits = result?.hits ?? [];
   const active = Math.max(0, hits.map(keyOf).indexOf(chosen ?? ''));
   const activeId = hits.length > 0 ? `${listId}-${active}` : undefined;
-  const isCurrent = answered === query;
+  const isCurrent = !search.isPending && !search.isPlaceholderData;
 
   useEffect(() => input.current?.focus(), []);
   useEffect(() => {

@@ -1,7 +1,7 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
+import { renderPage } from '@/components/form/outdate';
 import { buttonClass } from '@/components/ui/button';
 import { remember, useLocale, useT, useZone } from '@/lib/core/i18n/client';
 
@@ -18,10 +18,9 @@ export function PreferenceButtons({ children }: { children: ReactNode }) {
   const t = useT();
   const locale = useLocale();
   const zone = useZone();
-  const router = useRouter();
   const switchLocale = () => {
     remember('deck-locale', locale === 'zh' ? 'en' : 'zh');
-    router.refresh();
+    renderPage();
   };
   const switchTheme = () => {
     const html = document.documentElement;

@@ -12,16 +12,10 @@ export function TabOwner({ userId, children }: { userId: string; children: React
   return children;
 }
 
-interface FormProps {
-  signOut: () => Promise<void>;
-  className: string;
-  children: ReactNode;
-}
-
-export function SignOutForm({ signOut, ...rest }: FormProps) {
+export function SignOutForm(props: { className: string; children: ReactNode }) {
   const release = () => {
     releaseTabs();
     tabQueries.clear();
   };
-  return <form action={signOut} onSubmit={release} {...rest} />;
+  return <form method="post" action="/sign-in/end" onSubmit={release} {...props} />;
 }

@@ -7,13 +7,12 @@ import { SignOutForm } from './tab-owner';
 interface Props {
   name: string;
   role: Text;
-  signOut: () => Promise<void>;
 }
 
-export async function UserMenu({ name, role, signOut }: Props) {
+export async function UserMenu({ name, role }: Props) {
   const t = await getT();
   return (
-    <SignOutForm signOut={signOut} className="flex items-center justify-between rail:justify-center gap-2">
+    <SignOutForm className="flex items-center justify-between rail:justify-center gap-2">
       <div className="rail:sr-only min-w-0">
         <p className="truncate font-medium">{name}</p>
         <p className="text-sm text-muted">{t(role)}</p>

@@ -1,33 +1,36 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
+import { ActionForm } from '@/components/form/action-form';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
+import { useFields } from '@/components/form/use-fields';
 import { CopyButton } from '@/components/ui/copy-button';
-import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { useT } from '@/lib/core/i18n/client';
 import type { EnrolInput } from '@/lib/identity/sign-in/schemas';
 import type { Offer } from '@/lib/identity/sign-in/two-factor/enrol';
+import { takeStep } from './take-step';
 
 interface Props {
   offer: Offer;
   /** Also asks for a code from the user's current authenticator. */
   replaces?: boolean;
-  enrol: Action<EnrolInput, string[]>;
+  /** The user has no session yet. */
+  atSignIn?: boolean;
   done: (recoveryCodes: string[]) => void;
 }
 
-export function EnrolForm({ offer, replaces, enrol, done }: Props) {
+export function EnrolForm({ offer, replaces, atSignIn, done }: Props) {
   const t = useT();
   // Each render on the server makes a new offer, such as after a change of language. The scanned one must stay.
   const [{ key, qr, ticket }] = useState(offer);
-  const [code, setCode] = useState('');
-  const [current, setCurrent] = useState('');
-  const { run, busy, error } = useAction(enrol, { done });
+  const form = useFields({ code: '', current: '' });
+  const enrol = (input: EnrolInput) => (atSignIn ? takeStep(input) : post('enrolAuthenticator', input));
+  const { run, ...state } = useAction(enrol, { done });
+  const send = () => run({ ...form.checked(), ticket });
   return (
-    <Form onSubmit={() => run({ ticket, code, current })}>
+    <ActionForm form={{ ...form, ...state, send }} verb={{ en: 'Confirm', zh: '确认' }}>
       <p>
         {t({
           en: 'Scan this QR code with an authenticator app, such as Microsoft Authenticator or FreeOTP.',
@@ -57,35 +60,25 @@ export function EnrolForm({ offer, replaces, enrol, done }: Props) {
         </p>
       </div>
       <TextField
-        field="code"
-        label={t({ en: 'Code from the app', zh: '应用显示的验证码' })}
+        {...form.field('code')}
+        label={{ en: 'Code from the app', zh: '应用显示的验证码' }}
         required
         mono
         inputMode="numeric"
         autoComplete="one-time-code"
-        maxLength={100}
-        value={code}
-        onChange={(event) => setCode(event.target.value)}
       />
       {replaces ? (
         <TextField
-          field="current"
-          label={t({
+          {...form.field('current')}
+          label={{
             en: 'Code from your old authenticator app, or a recovery code',
             zh: '原身份验证器的验证码或恢复码',
-          })}
+          }}
           required
           mono
           autoComplete="off"
-          maxLength={100}
-          value={current}
-          onChange={(event) => setCurrent(event.target.value)}
         />
       ) : null}
-      <ErrorNotice error={error} />
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Confirm', zh: '确认' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

@@ -2,17 +2,17 @@
 
 import { Plus, Trash2 } from 'lucide-react';
 import { Button } from '@/components/ui/button';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, SelectField, TextField } from '@/components/ui/field';
 import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
+import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
-import { type RoleName, roleNames, roles } from '@/lib/core/roles';
-import type { Mapping } from '@/lib/identity/sign-in/schemas';
+import { roleNames, roles } from '@/lib/core/roles';
+import type { ProviderFields } from './provider-values';
 
 interface Props {
-  value: Mapping[];
-  onChange: (mappings: Mapping[]) => void;
+  form: ProviderFields;
   clusters: { id: string; name: string }[];
   example: string;
 }
@@ -22,71 +22,65 @@ const scopes = {
   some: { en: 'Selected clusters', zh: '指定集群' },
 };
 
-export const newMapping = (group: string): Mapping => ({ group, role: 'viewer', clusterIds: null });
+export function addMapping(form: ProviderFields, group = ''): void {
+  const { value, onChange } = form.field('config.mappings');
+  onChange([...value, { group, role: 'viewer', clusterIds: null }]);
+}
 
-function MappingRows({ value, onChange, clusters, example }: Props) {
+function MappingRows({ form, clusters, example }: Props) {
   const t = useT();
-  return (
-    <>
-      {value.map(({ group, role, clusterIds }, index) => {
-        const set = (change: Partial<Mapping>) =>
-          onChange(value.map((row, at) => (at === index ? { ...row, ...change } : row)));
-        const others = (id: string) => clusterIds?.filter((other) => other !== id) ?? [];
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: rows have no id, and all their fields are controlled
-          <div key={index} className="grid grid-cols-[minmax(0,1fr)_10rem_14rem_auto] items-end gap-2">
-            <TextField
-              label={t({ en: 'Group', zh: '用户组' })}
-              mono
-              required
-              placeholder={example}
-              value={group}
-              onChange={(event) => set({ group: event.target.value })}
-            />
-            <SelectField
-              label={t({ en: 'Role', zh: '角色' })}
-              value={role}
-              onChange={(event) => set({ role: event.target.value as RoleName })}
+  const { value, onChange } = form.field('config.mappings');
+  return value.map(({ group, clusterIds }, index) => {
+    const row = `config.mappings.${index}` as const;
+    const setClusters = form.field(`${row}.clusterIds`).onChange;
+    return (
+      <div key={row} className="grid grid-cols-[minmax(0,1fr)_10rem_14rem_auto] items-start gap-2">
+        <TextField
+          {...form.field(`${row}.group`)}
+          label={{ en: 'Group', zh: '用户组' }}
+          mono
+          required
+          placeholder={example}
+        />
+        <SelectField {...form.field(`${row}.role`)} label={{ en: 'Role', zh: '角色' }}>
+          <WordOptions words={roleNames} of={roles} />
+        </SelectField>
+        <SelectField
+          label={{ en: 'Applies to', zh: '范围' }}
+          value={clusterIds ? 'some' : 'all'}
+          onChange={(event) => setClusters(event.target.value === 'all' ? null : [])}
+        >
+          <WordOptions words={scopes} of={clusters.length > 0 || clusterIds ? ['all', 'some'] : ['all']} />
+        </SelectField>
+        <div className="pt-6">
+          <IconButton
+            icon={Trash2}
+            label={t({ en: `Remove the group ${group}`, zh: `删除用户组 ${group}` })}
+            onClick={() => onChange(value.filter((_, at) => at !== index))}
+          />
+        </div>
+        {clusterIds ? (
+          <div className="col-span-full">
+            <FieldGroup
+              {...form.group(`${row}.clusterIds`)}
+              label={scopes.some}
+              hidesLabel
+              className="flex flex-wrap gap-x-4 gap-y-1"
             >
-              <WordOptions words={roleNames} of={roles} />
-            </SelectField>
-            <SelectField
-              label={t({ en: 'Applies to', zh: '范围' })}
-              value={clusterIds ? 'some' : 'all'}
-              onChange={(event) => set({ clusterIds: event.target.value === 'all' ? null : [] })}
-            >
-              <WordOptions
-                words={scopes}
-                of={clusters.length > 0 || clusterIds ? ['all', 'some'] : ['all']}
-              />
-            </SelectField>
-            <IconButton
-              icon={Trash2}
-              label={t({ en: `Remove the group ${group}`, zh: `删除用户组 ${group}` })}
-              onClick={() => onChange(value.filter((_, at) => at !== index))}
-            />
-            {clusterIds ? (
-              <div className="col-span-full flex flex-wrap gap-x-4 gap-y-1">
-                {clusters.map(({ id, name }) => (
-                  <CheckboxField
-                    key={id}
-                    checked={clusterIds.includes(id)}
-                    onChange={(checked) => set({ clusterIds: checked ? [...others(id), id] : others(id) })}
-                  >
-                    {name}
-                  </CheckboxField>
-                ))}
-              </div>
-            ) : null}
+              {clusters.map(({ id, name }) => (
+                <CheckboxField
+                  key={id}
+                  label={name}
+                  checked={clusterIds.includes(id)}
+                  onChange={() => setClusters(toggled(clusterIds, id))}
+                />
+              ))}
+            </FieldGroup>
           </div>
-        );
-      })}
-      <Button small className="self-start" onClick={() => onChange([...value, newMapping('')])}>
-        <Plus aria-hidden className="size-4" />
-        {t({ en: 'Add group', zh: '添加用户组' })}
-      </Button>
-    </>
-  );
+        ) : null}
+      </div>
+    );
+  });
 }
 
 export function MappingPanel(props: Props) {
@@ -101,6 +95,10 @@ export function MappingPanel(props: Props) {
           })}
         </p>
         <MappingRows {...props} />
+        <Button small className="self-start" onClick={() => addMapping(props.form)}>
+          <Plus aria-hidden className="size-4" />
+          {t({ en: 'Add group', zh: '添加用户组' })}
+        </Button>
       </div>
     </Panel>
   );

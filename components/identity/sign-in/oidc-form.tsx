@@ -1,7 +1,5 @@
 'use client';
 
-import { send } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
 import { CopyButton } from '@/components/ui/copy-button';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
@@ -21,19 +19,17 @@ const defaults: OidcConfig = {
   mappings: [],
 };
 
-export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & { redirectUri: string }) {
+export function OidcForm({ redirectUri, ...props }: ProviderProps & { redirectUri: string }) {
   const t = useT();
-  const save = useSave('saveOidc', props.saved);
   return (
     <ProviderForm
       {...props}
-      save={save}
-      test={(input) => send('testOidc', input)}
+      id="oidc"
       defaults={defaults}
       secretLabel={{ en: 'Client secret', zh: '客户端密钥' }}
       groupExample="deck-operators"
     >
-      {({ config, set, field, secretField, caField }) => (
+      {(form, { secretField, caField }) => (
         <>
           <Panel title={t({ en: 'Provider', zh: '身份提供方' })}>
             <div className="grid grid-cols-2 gap-3 p-4">
@@ -51,24 +47,23 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 </p>
               </div>
               <TextField
-                label={t({ en: 'Issuer', zh: 'Issuer 地址' })}
+                label={{ en: 'Issuer', zh: 'Issuer 地址' }}
                 placeholder="https://sso.example.com/realms/staff"
                 mono
                 required
-                {...field('issuer')}
+                {...form.field('config.issuer')}
               />
               <TextField
-                label={t({ en: 'Name on the sign-in page (optional)', zh: '登录页显示的名称（可选）' })}
-                maxLength={40}
-                {...field('label')}
+                label={{ en: 'Name on the sign-in page (optional)', zh: '登录页显示的名称（可选）' }}
+                {...form.field('config.label')}
               />
               {caField}
               <TextField
-                label={t({ en: 'Client ID', zh: '客户端 ID' })}
+                label={{ en: 'Client ID', zh: '客户端 ID' }}
                 mono
                 required
                 autoComplete="off"
-                {...field('clientId')}
+                {...form.field('config.clientId')}
               />
               {secretField}
             </div>
@@ -76,35 +71,36 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
           <Panel title={t({ en: 'Claims and scopes', zh: '声明与 Scope' })}>
             <div className="grid grid-cols-2 gap-3 p-4">
               <TextField
-                label={t({ en: 'User name claim', zh: '用户名声明' })}
+                label={{ en: 'User name claim', zh: '用户名声明' }}
                 mono
                 required
-                {...field('nameClaim')}
+                {...form.field('config.nameClaim')}
               />
               <TextField
-                label={t({ en: 'Groups claim', zh: '用户组声明' })}
-                help={t({
+                label={{ en: 'Groups claim', zh: '用户组声明' }}
+                help={{
                   en: 'Use dots for a nested claim, such as realm_access.roles.',
                   zh: '嵌套的声明用点号分隔，例如 realm_access.roles。',
-                })}
+                }}
                 mono
                 required
-                {...field('groupsClaim')}
+                {...form.field('config.groupsClaim')}
               />
               <TextField
                 className="col-span-full"
-                label={t({ en: 'Scopes', zh: '请求的 Scope' })}
-                help={t({
+                label={{ en: 'Scopes', zh: '请求的 Scope' }}
+                help={{
                   en: 'If you leave this field empty, Deck requests these scopes when the provider supports them: profile, email, groups and offline_access.',
                   zh: '留空时，Deck 会请求以下 Scope（仅限身份提供方支持的）：profile、email、groups 和 offline_access。',
-                })}
+                }}
                 mono
-                {...field('scopes')}
+                {...form.field('config.scopes')}
               />
               <div className="col-span-full">
-                <CheckboxField checked={config.askConsent} onChange={(askConsent) => set({ askConsent })}>
-                  {t({ en: 'Ask for consent at every sign-in', zh: '每次登录时请求用户授权' })}
-                </CheckboxField>
+                <CheckboxField
+                  {...form.box('config.askConsent')}
+                  label={{ en: 'Ask for consent at every sign-in', zh: '每次登录时请求用户授权' }}
+                />
                 <p className="text-sm text-muted">
                   {t({
                     en: 'Some identity providers issue a refresh token only if the user is asked for consent at sign-in. Turn this option off for Microsoft Entra ID.',

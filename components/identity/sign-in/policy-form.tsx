@@ -26,20 +26,18 @@ export function PolicyForm({ value }: { value: TwoFactorPolicy }): ReactNode {
           </Link>,
         ],
       ]}
-      initial={value}
+      values={{ policy: value }}
       request="saveTwoFactorPolicy"
       saved={savedPolicy(value)}
-      inputOf={(policy) => ({ policy })}
     >
-      {(policy, setPolicy) => (
+      {(form) => (
         <SelectField
-          label={t(label)}
-          help={t({
+          label={label}
+          help={{
             en: 'When you require two-factor sign-in, Deck signs out the users who have not set it up. Those users must set it up at their next sign-in.',
             zh: '设为必须使用后，尚未设置的用户会被退出登录，并在下次登录时完成设置。',
-          })}
-          value={policy}
-          onChange={(event) => setPolicy(event.target.value as TwoFactorPolicy)}
+          }}
+          {...form.field('policy')}
         >
           <WordOptions words={policyNames} />
         </SelectField>

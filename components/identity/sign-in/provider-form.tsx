@@ -1,8 +1,8 @@
 'use client';
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { fieldsOf } from '@/components/form/fields-of';
-import { type Action, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, TextAreaField, TextField } from '@/components/ui/field';
@@ -10,144 +10,109 @@ import { Form } from '@/components/ui/form';
 import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { type Limits, limitsOf } from '@/lib/identity/sign-in/limits';
+import { limitsOf } from '@/lib/identity/sign-in/limits';
 import type { ProviderView } from '@/lib/identity/sign-in/providers';
 import type { TestReport } from '@/lib/identity/sign-in/report';
-import type { Mapping, ProviderInput } from '@/lib/identity/sign-in/schemas';
+import type { Configs, ProviderId } from '@/lib/identity/sign-in/schemas';
 import { AccessLossDialog } from './access-loss-dialog';
 import { LimitsPanel } from './limits-panel';
-import { MappingPanel, newMapping } from './mapping-panel';
+import { addMapping, MappingPanel } from './mapping-panel';
+import type { ProviderFields, ProviderValues } from './provider-values';
 import { TestResult } from './test-result';
 
-export interface ProviderProps<Config> {
-  view?: ProviderView<Config>;
+export interface ProviderProps {
+  view?: ProviderView<Configs[ProviderId]>;
   clusters: { id: string; name: string }[];
   /** What a save replaces. */
   saved: object | null;
 }
 
-/** What a provider needs to lay out its own fields. */
-interface Parts<Config> {
-  config: Config;
-  set: (change: Partial<Config>) => void;
-  field: ReturnType<typeof fieldsOf<Config>>;
-  secretField: ReactNode;
-  caField: ReactNode;
-}
-
-interface Props<Config> extends Omit<ProviderProps<Config>, 'saved'> {
-  save: Action<ProviderInput<Config>, { losing: string[] }>;
-  test: Action<ProviderInput<Config>, TestReport>;
-  defaults: Config;
+interface Props extends ProviderProps {
+  id: ProviderId;
+  defaults: Configs[ProviderId];
   secretLabel: Text;
   groupExample: string;
-  /** The test can look up a user's groups. */
-  findsUsers?: boolean;
-  children: (parts: Parts<Config>) => ReactNode;
-}
-
-function CaField({ value, onChange }: { value: string; onChange: (ca: string) => void }) {
-  const t = useT();
-  return (
-    <TextAreaField
-      field="ca"
-      className="col-span-full"
-      label={t({ en: 'CA certificate', zh: 'CA 证书' })}
-      help={t({
-        en: 'Paste your company’s CA certificates in PEM format. Leave this field empty if a public CA signed the server’s certificate.',
-        zh: '请粘贴企业 CA 证书（PEM 格式）。服务器证书由公共 CA 签发时可留空。',
-      })}
-      mono
-      rows={3}
-      placeholder="-----BEGIN CERTIFICATE-----"
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
-    />
-  );
+  children: (form: ProviderFields, shared: { secretField: ReactNode; caField: ReactNode }) => ReactNode;
 }
 
 /** What the LDAP and OpenID Connect forms share: the secret, the CA, the roles, Test and Save. */
-export function ProviderForm<Config extends { ca: string; mappings: Mapping[] } & Partial<Limits>>(
-  props: Props<Config>,
-) {
-  const { view, clusters, secretLabel, groupExample, findsUsers, children } = props;
+export function ProviderForm(props: Props): ReactNode {
+  const { id, view, clusters, secretLabel, groupExample, children } = props;
   const t = useT();
   const toast = useToast();
-  const [config, setConfig] = useState(view?.config ?? props.defaults);
-  const [enabled, setEnabled] = useState(view?.enabled ?? true);
-  const [secret, setSecret] = useState('');
-  const [testUser, setTestUser] = useState('');
   const [report, setReport] = useState<TestReport>();
   const [losing, setLosing] = useState<string[]>([]);
-  const set = (change: Partial<Config>) => setConfig({ ...config, ...change });
-  const input = { enabled, config, secret, testUser };
-  const test = useAction(props.test, { done: setReport });
-  const save = useAction(props.save, {
+  const config = view?.config ?? props.defaults;
+  const form = useRequestForm(id === 'ldap' ? 'saveLdap' : 'saveOidc', {
+    values: { enabled: view?.enabled ?? true, config, secret: '', testUser: '' } as ProviderValues,
+    input: (values) => ({ ...values, confirmed: losing.length > 0 }),
+    read: props.saved,
     failed: () => setLosing([]),
     done: (result) => {
       setLosing(result.losing);
       if (result.losing.length > 0) return;
-      setSecret('');
+      form.set({ secret: '' });
       toast('ok', t({ en: 'Saved.', zh: '已保存。' }));
     },
   });
-  const error = save.error ?? test.error;
+  const test = useAction(id === 'ldap' ? 'testLdap' : 'testOidc', { done: setReport });
+  const error = form.error ?? test.error;
   const outcome = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (report || error) outcome.current?.scrollIntoView({ block: 'nearest' });
+    if (report || (error && !error.fields)) outcome.current?.scrollIntoView({ block: 'nearest' });
   }, [report, error]);
   const runTest = () => {
     setReport(undefined);
-    save.clear();
-    test.run(input);
+    form.ifValid(() => test.run(form.checked()));
   };
-  const runSave = (confirmed: boolean) => {
+  const save = () => {
     test.clear();
-    save.run({ ...input, confirmed });
+    form.send();
   };
   const secretField = (
     <TextField
-      field="secret"
-      label={t(secretLabel)}
+      {...form.field('secret')}
+      label={secretLabel}
       type="password"
       autoComplete="new-password"
       help={
-        view?.hasSecret &&
-        t({
+        view?.hasSecret && {
           en: 'Leave this field empty to keep the stored password or secret.',
           zh: '留空则沿用已保存的值。',
-        })
+        }
       }
-      value={secret}
-      onChange={(event) => setSecret(event.target.value)}
     />
   );
-  const caField = <CaField value={config.ca} onChange={(ca) => setConfig({ ...config, ca })} />;
-  const setMappings = (mappings: Mapping[]) => setConfig({ ...config, mappings });
+  const caField = (
+    <TextAreaField
+      {...form.field('config.ca')}
+      className="col-span-full"
+      label={{ en: 'CA certificate', zh: 'CA 证书' }}
+      help={{
+        en: 'Paste your company’s CA certificates in PEM format. Leave this field empty if a public CA signed the server’s certificate.',
+        zh: '请粘贴企业 CA 证书（PEM 格式）。服务器证书由公共 CA 签发时可留空。',
+      }}
+      mono
+      rows={3}
+      placeholder="-----BEGIN CERTIFICATE-----"
+    />
+  );
   return (
     <>
-      <Form className="flex max-w-5xl flex-col gap-5" onSubmit={() => runSave(false)}>
-        <CheckboxField checked={enabled} onChange={setEnabled}>
-          {t({ en: 'Let users sign in this way', zh: '允许用户通过此方式登录' })}
-        </CheckboxField>
-        {children({ config, set, field: fieldsOf(config, set), secretField, caField })}
-        <MappingPanel
-          value={config.mappings}
-          onChange={setMappings}
-          clusters={clusters}
-          example={groupExample}
+      <Form form={form} className="flex max-w-5xl flex-col gap-5" onSubmit={save}>
+        <CheckboxField
+          {...form.box('enabled')}
+          label={{ en: 'Let users sign in this way', zh: '允许用户通过此方式登录' }}
         />
-        <LimitsPanel
-          initial={limitsOf(view?.config)}
-          onChange={(change) => setConfig({ ...config, ...change })}
-        />
+        {children(form, { secretField, caField })}
+        <MappingPanel form={form} clusters={clusters} example={groupExample} />
+        <LimitsPanel form={form} />
         <div className="flex items-end gap-2">
-          {findsUsers ? (
+          {id === 'ldap' ? (
             <TextField
-              label={t({ en: 'User to look up in the test (optional)', zh: '测试时查询的用户（可选）' })}
+              {...form.field('testUser')}
+              label={{ en: 'User to look up in the test (optional)', zh: '测试时查询的用户（可选）' }}
               autoComplete="off"
-              value={testUser}
-              onChange={(event) => setTestUser(event.target.value)}
               onKeyDown={(event) => {
                 if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
                 event.preventDefault();
@@ -158,26 +123,21 @@ export function ProviderForm<Config extends { ca: string; mappings: Mapping[] } 
           <Button busy={test.busy} onClick={runTest}>
             {t({ en: 'Test', zh: '测试' })}
           </Button>
-          <Button type="submit" kind="primary" busy={save.busy}>
+          <Button type="submit" kind="primary" busy={form.busy}>
             {t({ en: 'Save', zh: '保存' })}
           </Button>
         </div>
         <div aria-live="polite" ref={outcome}>
           <ErrorNotice error={error} />
-          {report ? (
-            <TestResult
-              report={report}
-              addGroup={(group) => setMappings([...config.mappings, newMapping(group)])}
-            />
-          ) : null}
+          {report ? <TestResult report={report} addGroup={(group) => addMapping(form, group)} /> : null}
         </div>
       </Form>
       <AccessLossDialog
         losing={losing}
-        graceDays={limitsOf(config).revokeAfterDays}
-        busy={save.busy}
+        graceDays={limitsOf(form.values.config).revokeAfterDays}
+        busy={form.busy}
         onClose={() => setLosing([])}
-        onConfirm={() => runSave(true)}
+        onConfirm={save}
       />
     </>
   );

@@ -2,10 +2,8 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import type { Action } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { useT } from '@/lib/core/i18n/client';
-import type { EnrolInput } from '@/lib/identity/sign-in/schemas';
 import type { Offer } from '@/lib/identity/sign-in/two-factor/enrol';
 import { CodeForm } from './code-form';
 import { EnrolForm } from './enrol-form';
@@ -17,12 +15,9 @@ interface Props {
   name?: string;
   /** For a user who must set up an authenticator first. */
   offer?: Offer;
-  verify: Action<{ code: string }, void>;
-  enrol: Action<EnrolInput, string[]>;
-  cancel: () => Promise<void>;
 }
 
-export function SecondStep({ back, name, offer, verify, enrol, cancel }: Props) {
+export function SecondStep({ back, name, offer }: Props) {
   const t = useT();
   const router = useRouter();
   const [codes, setCodes] = useState<string[]>();
@@ -45,12 +40,12 @@ export function SecondStep({ back, name, offer, verify, enrol, cancel }: Props) 
                 zh: '管理员要求使用双重认证，请先完成设置。',
               })}
             </p>
-            <EnrolForm offer={offer} enrol={enrol} done={setCodes} />
+            <EnrolForm offer={offer} atSignIn done={setCodes} />
           </>
         ) : (
-          <CodeForm send={verify} done={proceed} verb={{ en: 'Verify', zh: '验证' }} />
+          <CodeForm purpose="verify" done={proceed} />
         )}
-        <form action={cancel} className="flex items-center justify-between gap-2">
+        <form method="post" action="/sign-in/end" className="flex items-center justify-between gap-2">
           <span className="truncate text-muted">{name}</span>
           <Button type="submit" kind="quiet" small>
             {t({ en: 'Cancel', zh: '取消' })}

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
@@ -78,7 +78,7 @@ export function SignInUsers({ rows, ownId }: Props) {
       {footer}
       <RemoveDialog
         row={resetting}
-        remove={({ id }) => send('resetTwoFactor', { userId: id })}
+        remove={({ id }) => post('resetTwoFactor', { userId: id })}
         title={{
           en: `Reset two-factor sign-in for ${resetting?.name}?`,
           zh: `重置 ${resetting?.name} 的双重认证？`,

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { send, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -72,27 +72,10 @@ export function TwoFactorPanel({ state }: { state: OwnSignIn }) {
         title={step && t(titles[step.kind])}
       >
         {step?.kind === 'enrol' ? (
-          <EnrolForm
-            offer={step.offer}
-            replaces={hasTwoFactor}
-            enrol={(input) => send('enrolAuthenticator', input)}
-            done={showCodes}
-          />
+          <EnrolForm offer={step.offer} replaces={hasTwoFactor} done={showCodes} />
         ) : null}
-        {step?.kind === 'renew' ? (
-          <CodeForm
-            send={(input) => send('renewRecoveryCodes', input)}
-            done={showCodes}
-            verb={{ en: 'Replace all recovery codes', zh: '替换全部恢复码' }}
-          />
-        ) : null}
-        {step?.kind === 'off' ? (
-          <CodeForm
-            send={(input) => send('turnOffTwoFactor', input)}
-            done={close}
-            verb={{ en: 'Turn off', zh: '关闭' }}
-          />
-        ) : null}
+        {step?.kind === 'renew' ? <CodeForm purpose="renew" done={showCodes} /> : null}
+        {step?.kind === 'off' ? <CodeForm purpose="off" done={close} /> : null}
         {step?.kind === 'codes' ? <RecoveryCodes codes={step.codes} done={close} /> : null}
       </Dialog>
     </Panel>

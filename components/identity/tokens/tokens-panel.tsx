@@ -3,7 +3,7 @@
 import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
@@ -104,7 +104,7 @@ export function TokensPanel({ rows, ...choices }: Props) {
       </Dialog>
       <RemoveDialog
         row={revoking}
-        remove={({ id }) => send('revokeToken', { tokenId: id })}
+        remove={({ id }) => post('revokeToken', { tokenId: id })}
         title={{ en: `Revoke ${revoking?.name}?`, zh: `吊销令牌 ${revoking?.name}？` }}
         action={{ en: 'Revoke', zh: '吊销' }}
         success={{ en: 'Token revoked.', zh: '已吊销令牌。' }}

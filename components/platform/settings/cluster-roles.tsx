@@ -1,9 +1,8 @@
 'use client';
 
 import { AlertTriangle } from 'lucide-react';
-import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
@@ -60,21 +59,27 @@ interface FormProps {
 /** Edits a user's per-cluster roles. */
 export function ClusterRolesForm({ user, clusters, done }: FormProps) {
   const t = useT();
-  const [value, setValue] = useState(user.clusters);
-  const update = useSave('updateUser', user.saved);
+  // No value can be wrong.
+  const form = useRequestForm('updateUser', {
+    values: { userId: user.id, clusters: user.clusters },
+    read: user.saved,
+    done,
+    success: { en: 'Saved.', zh: '已保存。' },
+  });
   return (
-    <ActionForm
-      send={() => update({ userId: user.id, clusters: value })}
-      done={done}
-      success={{ en: 'Saved.', zh: '已保存。' }}
-    >
+    <ActionForm form={form}>
       <p className="text-muted">
         {t({
           en: 'A role that you assign for a cluster applies to that cluster only. It does not let the user manage hosts, packages or users.',
           zh: '集群角色仅对该集群有效，不包含管理主机、安装包和用户的权限。',
         })}
       </p>
-      <ClusterRoleFields clusters={clusters} base={user.role} value={value} onChange={setValue} />
+      <ClusterRoleFields
+        clusters={clusters}
+        base={user.role}
+        value={form.values.clusters ?? {}}
+        onChange={form.field('clusters').onChange}
+      />
     </ActionForm>
   );
 }

@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { TextField } from '@/components/ui/field';
+import { NumberField } from '@/components/form/number-field';
 import { useT } from '@/lib/core/i18n/client';
 import type { GeneralSettings } from '@/lib/platform/settings/settings';
 import { SettingsPanel } from './settings-panel';
@@ -23,25 +23,19 @@ export function ConfigurationPanel({ value, mayEdit }: Props): ReactNode {
           t({ en: `every ${value.driftMinutes} min`, zh: `每 ${value.driftMinutes} 分钟` }),
         ],
       ]}
-      initial={String(value.driftMinutes)}
+      values={{ driftMinutes: value.driftMinutes }}
       request="updateGeneralSettings"
       saved={value}
-      inputOf={(minutes) => ({ driftMinutes: Number(minutes) })}
     >
-      {(minutes, setMinutes) => (
-        <TextField
-          field="driftMinutes"
-          type="number"
-          min={1}
-          max={1440}
+      {(form) => (
+        <NumberField
+          {...form.field('driftMinutes')}
           required
-          label={t({ en: 'Compare every (min)', zh: '配置比对间隔（分钟）' })}
-          help={t({
+          label={{ en: 'Compare every (min)', zh: '配置比对间隔（分钟）' }}
+          help={{
             en: 'How often Deck checks for configuration changes made outside Deck (drift). Deck compares its saved configuration with the configuration stored by the controllers and with the files on the hosts.',
             zh: '每隔多久检查一次配置是否在 Deck 之外被修改。Deck 会将自己保存的配置与控制节点保存的配置及各主机上的文件进行比对。',
-          })}
-          value={minutes}
-          onChange={(event) => setMinutes(event.target.value)}
+          }}
         />
       )}
     </SettingsPanel>

@@ -2,7 +2,6 @@
 
 import type { ReactNode } from 'react';
 import { TextField } from '@/components/ui/field';
-import { useT } from '@/lib/core/i18n/client';
 import type { GeneralSettings } from '@/lib/platform/settings/settings';
 import { SettingsPanel } from './settings-panel';
 
@@ -15,7 +14,6 @@ const baseLabel = { en: 'Base address', zh: '下载基址' };
 const imagesLabel = { en: 'Image repository', zh: '镜像仓库' };
 
 export function DownloadPanel({ value, mayEdit }: Props): ReactNode {
-  const t = useT();
   return (
     <SettingsPanel
       title={{ en: 'Downloads', zh: '下载' }}
@@ -34,34 +32,29 @@ export function DownloadPanel({ value, mayEdit }: Props): ReactNode {
           </code>,
         ],
       ]}
-      initial={{ base: value.downloadBase, images: value.imageRepository }}
+      values={{ downloadBase: value.downloadBase, imageRepository: value.imageRepository }}
       request="updateGeneralSettings"
       saved={value}
-      inputOf={({ base, images }) => ({ downloadBase: base, imageRepository: images })}
     >
-      {({ base, images }, setValue) => (
+      {(form) => (
         <>
           <TextField
-            field="downloadBase"
+            {...form.field('downloadBase')}
             mono
-            label={t(baseLabel)}
-            help={t({
+            label={baseLabel}
+            help={{
               en: 'When you add a package by its version number, hosts download the DolphinDB zip file of that version from this address. On an offline network, enter the address of an internal mirror.',
               zh: '按版本号指定安装包时，主机从此地址下载 DolphinDB_Linux64_V….zip。内网环境可指向内部镜像站。',
-            })}
-            value={base}
-            onChange={(event) => setValue({ base: event.target.value, images })}
+            }}
           />
           <TextField
-            field="imageRepository"
+            {...form.field('imageRepository')}
             mono
-            label={t(imagesLabel)}
-            help={t({
+            label={imagesLabel}
+            help={{
               en: 'When you add a container image by its tag, hosts pull the image from this repository, for example registry.example.com/dolphindb/dolphindb.',
               zh: '按标签指定镜像时，主机从此仓库拉取，例如 registry.example.com/dolphindb/dolphindb。',
-            })}
-            value={images}
-            onChange={(event) => setValue({ base, images: event.target.value })}
+            }}
           />
         </>
       )}

@@ -1,9 +1,9 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send, useAction } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { useSave } from '@/components/form/use-save';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
@@ -146,15 +146,14 @@ export function HeldPanel({ restoredAt, items }: Props) {
 
 function EndHeld({ item, onClose }: { item: HeldItem; onClose: () => void }) {
   const t = useT();
-  const router = useRouter();
   const { id, kind, title, cluster, saved } = item;
   const updateUser = useSave('updateUser', saved as SavedUser);
   const words = endings[kind];
   if (!words) return null;
   const end = () => {
     if (kind === 'user') return updateUser({ userId: id, disabled: true });
-    if (kind === 'token') return send('revokeToken', { tokenId: id });
-    return send('rejectRequest', { requestId: id, clusterId: cluster?.id ?? '' });
+    if (kind === 'token') return post('revokeToken', { tokenId: id });
+    return post('rejectRequest', { requestId: id, clusterId: cluster?.id ?? '' });
   };
   return (
     <RemoveDialog
@@ -165,7 +164,6 @@ function EndHeld({ item, onClose }: { item: HeldItem; onClose: () => void }) {
       action={words.verb}
       success={words.success}
       onClose={onClose}
-      onRemoved={() => router.refresh()}
     >
       <p>{t(words.effect)}</p>
     </RemoveDialog>

@@ -1,7 +1,7 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
+import { useRequest } from '@/components/form/use-request';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { CodeLink } from '@/components/ui/code-link';
 import { FoldRow } from '@/components/ui/fold-row';
@@ -12,12 +12,12 @@ import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import type { JobState } from '@/lib/core/scheduler/scheduler';
 import type { Text } from '@/lib/core/text';
+import type { ShownJob } from '@/lib/entry/pages/background-jobs';
 
 const REFRESH_MS = 10_000;
 
-const states: Record<JobState['health'], { text: Text; tone: Tone; rank: number }> = {
+const states: Record<ShownJob['health'], { text: Text; tone: Tone; rank: number }> = {
   failing: { text: { en: 'failing', zh: '持续失败' }, tone: 'failed', rank: 0 },
   retrying: { text: { en: 'retrying', zh: '正在重试' }, tone: 'attention', rank: 1 },
   ok: { text: { en: 'working', zh: '正常' }, tone: 'running', rank: 2 },
@@ -31,14 +31,14 @@ const heads = [
   { en: 'Last success', zh: '最近一次成功' },
 ];
 
-function LastError({ job: { lastError, failures } }: { job: JobState }): ReactNode {
+function LastError({ job: { lastError, failures } }: { job: ShownJob }): ReactNode {
   const t = useT();
   if (!lastError) return <p>{t({ en: 'No error since Deck started.', zh: 'Deck 启动以来没有出错。' })}</p>;
   const isCurrent = failures > 0;
   return (
     <div className={isCurrent ? undefined : 'text-muted'}>
       {t({ en: 'Last error: ', zh: '最近一次错误：' })}
-      <Time at={lastError.at.getTime()} />
+      <Time at={lastError.at} />
       {failures > 1 ? t({ en: `, ${failures} times in a row`, zh: `，已连续 ${failures} 次` }) : null}
       <p className="break-words">{t(lastError.text)}</p>
       {lastError.seen ? <p className="break-all font-mono text-xs">{lastError.seen}</p> : null}
@@ -50,7 +50,7 @@ function LastError({ job: { lastError, failures } }: { job: JobState }): ReactNo
   );
 }
 
-function JobTable({ label, jobs, size }: { label: string; jobs: JobState[]; size: number }): ReactNode {
+function JobTable({ label, jobs, size }: { label: string; jobs: ShownJob[]; size: number }): ReactNode {
   const t = useT();
   const { shown, footer } = useShortList(jobs, { size });
   return (
@@ -72,7 +72,7 @@ function JobTable({ label, jobs, size }: { label: string; jobs: JobState[]; size
             <Td>
               <Badge tone={states[job.health].tone}>{t(states[job.health].text)}</Badge>
             </Td>
-            <Td>{job.lastSuccessAt ? <Time at={job.lastSuccessAt.getTime()} /> : '–'}</Td>
+            <Td>{job.lastSuccessAt ? <Time at={job.lastSuccessAt} /> : '–'}</Td>
           </OpeningRow>
         ))}
       </Table>
@@ -82,13 +82,9 @@ function JobTable({ label, jobs, size }: { label: string; jobs: JobState[]; size
 }
 
 /** Whether Deck's background jobs work, those that do not, and all of them on demand. Refreshed every few seconds. */
-export function JobsPanel({ jobs }: { jobs: JobState[] }): ReactNode {
+export function JobsPanel({ first }: { first: ShownJob[] }): ReactNode {
   const t = useT();
-  const router = useRouter();
-  useEffect(() => {
-    const timer = setInterval(() => router.refresh(), REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [router]);
+  const jobs = useRequest('listBackgroundJobs', {}, { refetchInterval: REFRESH_MS, gcTime: 0 }).data ?? first;
   const sorted = [...jobs].sort((a, b) => states[a.health].rank - states[b.health].rank);
   const troubled = sorted.filter(({ health }) => health === 'failing' || health === 'retrying');
   const trouble = t({

@@ -1,12 +1,10 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import type { ReactNode } from 'react';
+import { ActionForm } from '@/components/form/action-form';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Badge } from '@/components/ui/badge';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
-import { Form } from '@/components/ui/form';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
@@ -19,8 +17,8 @@ interface Props {
 
 function ConfirmForm({ view: { id, file, isApart } }: Props): ReactNode {
   const t = useT();
-  const [copy, setCopy] = useState('');
-  const { run, busy, error } = useAction('confirmKey', {
+  const form = useRequestForm('confirmKey', {
+    values: { copy: '' },
     success: { en: 'Your copy is correct.', zh: '密钥副本正确。' },
   });
   const risk = isApart
@@ -33,7 +31,12 @@ function ConfirmForm({ view: { id, file, isApart } }: Props): ReactNode {
         zh: '保存此密钥之前，Deck 的备份都会包含它，任何拿到备份的人都能获得 SSH 凭据。',
       };
   return (
-    <Form className="flex max-w-3xl flex-col gap-3 p-4" onSubmit={() => run({ copy })}>
+    <ActionForm
+      form={form}
+      verb={{ en: 'Confirm the copy', zh: '确认副本' }}
+      className="flex max-w-3xl flex-col gap-3 p-4"
+      buttonClass="self-start"
+    >
       <p>{t(risk)}</p>
       <p className="break-words">
         {t({
@@ -41,22 +44,13 @@ function ConfirmForm({ view: { id, file, isApart } }: Props): ReactNode {
           zh: `请将 Deck 服务器上的文件 ${file} 复制到备份之外的安全位置（如密码管理器），并命名为“Deck 密钥 ${id}”。`,
         })}
       </p>
-      <div className="max-w-md">
-        <NewPasswordField
-          field="copy"
-          label={t({ en: 'Paste your saved copy', zh: '粘贴已保存的副本' })}
-          required
-          value={copy}
-          onChange={(e) => setCopy(e.target.value)}
-        />
-      </div>
-      <ErrorNotice error={error} />
-      <div>
-        <Button type="submit" kind="primary" busy={busy}>
-          {t({ en: 'Confirm the copy', zh: '确认副本' })}
-        </Button>
-      </div>
-    </Form>
+      <NewPasswordField
+        {...form.field('copy')}
+        className="max-w-md"
+        label={{ en: 'Paste your saved copy', zh: '粘贴已保存的副本' }}
+        required
+      />
+    </ActionForm>
   );
 }
 

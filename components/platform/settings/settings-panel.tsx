@@ -1,66 +1,49 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
-import { type Noted, useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
-import { Button } from '@/components/ui/button';
+import type { ReactNode } from 'react';
+import { ActionForm } from '@/components/form/action-form';
+import type { Fields } from '@/components/form/use-fields';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
-import { DialogFooter } from '@/components/ui/dialog-footer';
-import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { Replaced, SaveName } from '@/lib/entry/api/requests';
+import type { InputOf, Replaced } from '@/lib/entry/api/requests';
 
-interface FormProps<N extends SaveName, Draft> {
+type Name = 'updateGeneralSettings' | 'updateMonitoringSettings' | 'saveTwoFactorPolicy';
+
+interface FormProps<N extends Name> {
   request: N;
   saved: Replaced<N>;
   /** What the form holds when it opens. */
-  initial: Draft;
-  inputOf: (draft: Draft) => Noted<N>;
-  children: (draft: Draft, setDraft: (draft: Draft) => void) => ReactNode;
+  values: InputOf<N>;
+  children: (form: Fields<InputOf<N>>) => ReactNode;
 }
 
-interface Props<N extends SaveName, Draft> extends FormProps<N, Draft> {
+interface Props<N extends Name> extends FormProps<N> {
   title: Text;
   /** The stored settings, as label and value. */
   facts: [Text, ReactNode][];
   mayEdit: boolean;
 }
 
-function EditForm<N extends SaveName, Draft>({
-  request,
-  saved,
-  initial,
-  inputOf,
-  children,
-}: FormProps<N, Draft>): ReactNode {
-  const t = useT();
+function EditForm<N extends Name>({ request, saved, values, children }: FormProps<N>): ReactNode {
   const close = useCloseDialog();
-  const [draft, setDraft] = useState(initial);
-  const { run, busy, error } = useAction(useSave(request, saved), {
+  const form = useRequestForm<Name>(request, {
+    values,
+    read: saved,
     done: close,
     success: { en: 'Saved.', zh: '已保存。' },
   });
   return (
-    <Form onSubmit={() => run(inputOf(draft))}>
-      {children(draft, setDraft)}
-      <DialogFooter onClose={close} error={error}>
-        <Button type="submit" kind="primary" busy={busy}>
-          {t({ en: 'Save', zh: '保存' })}
-        </Button>
-      </DialogFooter>
-    </Form>
+    <ActionForm form={form} onClose={close}>
+      {children(form as never)}
+    </ActionForm>
   );
 }
 
 /** Settings that are saved together: their values, and their form behind a button. */
-export function SettingsPanel<N extends SaveName, Draft>({
-  title,
-  facts,
-  mayEdit,
-  ...form
-}: Props<N, Draft>): ReactNode {
+export function SettingsPanel<N extends Name>({ title, facts, mayEdit, ...form }: Props<N>): ReactNode {
   const t = useT();
   return (
     <Panel

@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { TextField } from '@/components/ui/field';
+import { NumberField } from '@/components/form/number-field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { StatusSettings } from '@/lib/platform/settings/status';
@@ -12,8 +12,6 @@ interface Field {
   label: Text;
   unit: Text;
   help: Text;
-  min: number;
-  max: number;
 }
 
 const fields: Field[] = [
@@ -25,8 +23,6 @@ const fields: Field[] = [
       en: 'How often Deck polls a cluster’s status while a user has one of that cluster’s pages open.',
       zh: '有人打开集群页面时，Deck 轮询该集群状态的间隔。',
     },
-    min: 1,
-    max: 60,
   },
   {
     name: 'idleS',
@@ -36,16 +32,12 @@ const fields: Field[] = [
       en: 'How often Deck polls a cluster’s status while none of that cluster’s pages are open. Deck also evaluates alerts at this interval.',
       zh: '无人打开集群页面时，Deck 轮询该集群状态的间隔。告警也按此间隔判断。',
     },
-    min: 2,
-    max: 600,
   },
   {
     name: 'minutesH',
     label: { en: 'Keep one-minute averages', zh: '每分钟均值保留' },
     unit: { en: 'h', zh: '小时' },
     help: { en: 'Older metrics are reduced to ten-minute averages.', zh: '更早的数据会合并为每十分钟均值。' },
-    min: 1,
-    max: 168,
   },
   {
     name: 'historyD',
@@ -55,8 +47,6 @@ const fields: Field[] = [
       en: 'After a week, metrics are reduced to hourly averages. After this many days, they are deleted.',
       zh: '一周前的数据会合并为每小时均值，超过此天数后删除。',
     },
-    min: 1,
-    max: 365,
   },
 ];
 
@@ -72,24 +62,18 @@ export function StatusPanel({ value, mayEdit }: Props): ReactNode {
       title={{ en: 'Live status and history', zh: '实时状态与历史' }}
       mayEdit={mayEdit}
       facts={fields.map(({ name, label, unit }) => [label, `${value[name]} ${t(unit)}`])}
-      initial={Object.fromEntries(fields.map(({ name }) => [name, String(value[name])]))}
+      values={value}
       request="updateMonitoringSettings"
       saved={value}
-      inputOf={(form) => Object.fromEntries(fields.map(({ name }) => [name, Number(form[name])]))}
     >
-      {(form, setForm) =>
-        fields.map(({ name, label, unit, help, min, max }) => (
-          <TextField
+      {(form) =>
+        fields.map(({ name, label, unit, help }) => (
+          <NumberField
             key={name}
-            type="number"
-            min={min}
-            max={max}
             required
-            label={t({ en: `${label.en} (${unit.en})`, zh: `${label.zh}（${unit.zh}）` })}
-            help={t(help)}
-            field={name}
-            value={form[name]}
-            onChange={(event) => setForm({ ...form, [name]: event.target.value })}
+            label={{ en: `${label.en} (${unit.en})`, zh: `${label.zh}（${unit.zh}）` }}
+            help={help}
+            {...form.field(name)}
           />
         ))
       }

@@ -1,9 +1,9 @@
 'use client';
 
 import { useState } from 'react';
-import { fieldsOf } from '@/components/form/fields-of';
+import { NumberField } from '@/components/form/number-field';
 import { useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { useCloseDialog } from '@/components/ui/dialog-button';
 import { DialogFooter } from '@/components/ui/dialog-footer';
@@ -20,62 +20,34 @@ export function SyslogForm({ view }: { view: ForwardingView | null }) {
   const t = useT();
   const close = useCloseDialog();
   const [isReceived, setReceived] = useState(false);
-  const [draft, setDraft] = useState(() => {
-    const { enabled, host, port, tls, ca, clientCert } = view ?? blank;
-    const framing = view?.framing ?? 'octet-counting';
-    return {
-      enabled,
-      host,
-      port: String(port),
-      tls,
-      framing,
-      ca,
-      clientCert,
-      clientKey: '',
-      sendHistory: false,
-    };
-  });
-  const set = (change: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...change }));
-  const field = fieldsOf(draft, set);
-  const input = { ...draft, host: draft.host.trim(), port: Number(draft.port) };
-  const saving = useAction(useSave('setAuditForwarding', view?.saved ?? null), {
+  const { enabled, host, port, tls, framing = 'octet-counting', ca, clientCert } = { ...blank, ...view };
+  const form = useRequestForm('setAuditForwarding', {
+    values: { enabled, host, port, tls, framing, ca, clientCert, clientKey: '', sendHistory: false },
+    read: view?.saved ?? null,
+    check: (values) => ({ host: hostFieldProblem(values.host) }),
     done: close,
     success: { en: 'Saved.', zh: '已保存。' },
   });
+  const { field, box, values } = form;
   const testing = useAction('testAuditForwarding', { done: () => setReceived(true) });
-  const start = (action: typeof saving | typeof testing) => {
+  const start = (send: () => void) => () => {
     setReceived(false);
-    saving.clear();
     testing.clear();
-    action.run(input);
+    send();
   };
-  const badHost = hostFieldProblem(draft.host);
   const pem = { mono: true, rows: 3, spellCheck: false, autoComplete: 'off' };
   return (
-    <Form onSubmit={() => start(saving)}>
+    <Form form={form} onSubmit={start(form.send)}>
       <div className="grid grid-cols-[1fr_8rem] gap-3">
-        <TextField
-          label={t({ en: 'Host', zh: '主机' })}
-          mono
-          required
-          {...field('host')}
-          error={badHost && t(badHost)}
-        />
-        <TextField
-          label={t({ en: 'TCP port', zh: 'TCP 端口' })}
-          type="number"
-          min={1}
-          max={65_535}
-          required
-          {...field('port')}
-        />
+        <TextField label={{ en: 'Host', zh: '主机' }} mono required {...field('host')} />
+        <NumberField label={{ en: 'TCP port', zh: 'TCP 端口' }} required {...field('port')} />
       </div>
       <SelectField
-        label={t({ en: 'Framing', zh: '分帧方式' })}
-        help={t({
+        label={{ en: 'Framing', zh: '分帧方式' }}
+        help={{
           en: 'rsyslog accepts both. Choose one message per line if the server joins messages or shows a number before each, as Logstash does.',
           zh: 'rsyslog 两种都支持。若服务器把多条消息连在一起，或每条消息前多出一个数字（如 Logstash），请选择每行一条消息。',
-        })}
+        }}
         {...field('framing')}
       >
         <option value="octet-counting">
@@ -83,36 +55,35 @@ export function SyslogForm({ view }: { view: ForwardingView | null }) {
         </option>
         <option value="line">{t({ en: 'One message per line', zh: '每行一条消息' })}</option>
       </SelectField>
-      <CheckboxField checked={draft.tls} onChange={(tls) => set({ tls })}>
-        {t({ en: 'Use TLS', zh: '使用 TLS' })}
-      </CheckboxField>
-      {draft.tls ? (
+      <CheckboxField {...box('tls')} label={{ en: 'Use TLS', zh: '使用 TLS' }} />
+      {values.tls ? (
         <>
           <TextAreaField
-            label={t({ en: 'CA certificate (PEM)', zh: 'CA 证书（PEM）' })}
-            help={t({
+            label={{ en: 'CA certificate (PEM)', zh: 'CA 证书（PEM）' }}
+            help={{
               en: 'Leave empty to trust public certificate authorities.',
               zh: '留空则信任公共证书颁发机构。',
-            })}
+            }}
             {...pem}
             {...field('ca')}
           />
           <TextAreaField
-            label={t({ en: 'Client certificate (PEM)', zh: '客户端证书（PEM）' })}
-            help={t({
+            label={{ en: 'Client certificate (PEM)', zh: '客户端证书（PEM）' }}
+            help={{
               en: 'Needed only if the syslog server requires a client certificate.',
               zh: '仅在 syslog 服务器要求客户端证书时填写。',
-            })}
+            }}
             {...pem}
             {...field('clientCert')}
           />
-          {draft.clientCert ? (
+          {values.clientCert ? (
             <TextAreaField
-              label={t({ en: 'Client key (PEM)', zh: '客户端私钥（PEM）' })}
+              label={{ en: 'Client key (PEM)', zh: '客户端私钥（PEM）' }}
               help={
-                view?.clientCert
-                  ? t({ en: 'Leave empty to keep the saved client key.', zh: '留空则保留已保存的私钥。' })
-                  : undefined
+                view?.clientCert && {
+                  en: 'Leave empty to keep the saved client key.',
+                  zh: '留空则保留已保存的私钥。',
+                }
               }
               {...pem}
               {...field('clientKey')}
@@ -120,12 +91,11 @@ export function SyslogForm({ view }: { view: ForwardingView | null }) {
           ) : null}
         </>
       ) : null}
-      <CheckboxField checked={draft.sendHistory} onChange={(sendHistory) => set({ sendHistory })}>
-        {t({ en: 'Also send all earlier entries', zh: '同时发送全部历史记录' })}
-      </CheckboxField>
-      <CheckboxField checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
-        {t({ en: 'Enabled', zh: '启用' })}
-      </CheckboxField>
+      <CheckboxField
+        {...box('sendHistory')}
+        label={{ en: 'Also send all earlier entries', zh: '同时发送全部历史记录' }}
+      />
+      <CheckboxField {...box('enabled')} label={{ en: 'Enabled', zh: '启用' }} />
       {isReceived ? (
         <Notice kind="ok">
           {t({
@@ -136,14 +106,14 @@ export function SyslogForm({ view }: { view: ForwardingView | null }) {
       ) : null}
       <DialogFooter
         onClose={close}
-        error={saving.error ?? testing.error}
+        error={form.error ?? testing.error}
         aside={
-          <Button busy={testing.busy} onClick={() => start(testing)}>
+          <Button busy={testing.busy} onClick={start(() => form.ifValid(() => testing.run(form.checked())))}>
             {t({ en: 'Test', zh: '测试' })}
           </Button>
         }
       >
-        <Button type="submit" kind="primary" busy={saving.busy}>
+        <Button type="submit" kind="primary" busy={form.busy}>
           {t({ en: 'Save', zh: '保存' })}
         </Button>
       </DialogFooter>

@@ -1,7 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { useEffect } from 'react';
+import { useRequest } from '@/components/form/use-request';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
@@ -18,13 +17,9 @@ const states = {
 };
 
 /** Whether forwarding works and how many entries wait, refreshed every few seconds. */
-export function SyslogState({ view }: { view: ForwardingView }) {
+export function SyslogState({ first }: { first: ForwardingView }) {
   const t = useT();
-  const router = useRouter();
-  useEffect(() => {
-    const timer = setInterval(() => router.refresh(), 5000);
-    return () => clearInterval(timer);
-  }, [router]);
+  const view = useRequest('readForwardingState', {}, { refetchInterval: 5000, gcTime: 0 }).data ?? first;
   const { enabled, lastError, backlog, oldestAt, lastSentAt } = view;
   const kind = enabled ? (lastError ? 'error' : 'ok') : 'info';
   const advice = kind === 'error' && syslogAdvice(lastError ?? '');

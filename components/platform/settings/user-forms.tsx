@@ -1,9 +1,8 @@
 'use client';
 
-import { useState } from 'react';
+import type { ComponentProps } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { send } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { SelectField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { WordOptions } from '@/components/ui/word-options';
@@ -26,17 +25,15 @@ interface ChangeProps {
   done: () => void;
 }
 
-function RoleField({ value, onChange }: { value: DeckRole; onChange: (role: DeckRole) => void }) {
-  const t = useT();
+function RoleField(props: Omit<ComponentProps<typeof SelectField>, 'label'>) {
   return (
     <SelectField
-      label={t({ en: 'Role', zh: '角色' })}
-      value={value}
-      onChange={(e) => onChange(e.target.value as DeckRole)}
-      help={t({
+      label={{ en: 'Role', zh: '角色' }}
+      {...props}
+      help={{
         en: 'Viewers have read-only access. Operators can also deploy and run operations. Administrators can also manage users, credentials and settings.',
         zh: '查看者只读；操作员还可部署和执行任务；管理员还可管理用户、凭据与设置。',
-      })}
+      }}
     >
       <WordOptions words={deckRoles} />
     </SelectField>
@@ -44,59 +41,51 @@ function RoleField({ value, onChange }: { value: DeckRole; onChange: (role: Deck
 }
 
 export function AddUser({ clusters, done }: AddProps) {
-  const t = useT();
-  const [input, setInput] = useState({ username: '', role: 'viewer' as DeckRole, password: '' });
-  const [grants, setGrants] = useState<UserRow['clusters']>({});
-  const isLimited = input.role === 'none';
+  const form = useRequestForm('createUser', {
+    values: { username: '', role: 'viewer' as DeckRole, password: '', clusters: {} as UserRow['clusters'] },
+    input: (values) => ({ ...values, clusters: values.role === 'none' ? values.clusters : undefined }),
+    done,
+    success: { en: 'User added.', zh: '已添加用户。' },
+  });
   return (
-    <ActionForm
-      send={() => send('createUser', { ...input, ...(isLimited && { clusters: grants }) })}
-      done={done}
-      success={{ en: 'User added.', zh: '已添加用户。' }}
-      verb={{ en: 'Add user', zh: '添加用户' }}
-    >
+    <ActionForm form={form} verb={{ en: 'Add user', zh: '添加用户' }}>
       <TextField
-        field="username"
-        label={t({ en: 'User name', zh: '用户名' })}
+        {...form.field('username')}
+        label={{ en: 'User name', zh: '用户名' }}
         required
         autoComplete="off"
-        value={input.username}
-        onChange={(e) => setInput({ ...input, username: e.target.value })}
-        help={t({
+        help={{
           en: '2 to 40 letters, digits, dots, dashes or underscores.',
           zh: '2 至 40 个字母、数字、点、短横线或下划线。',
-        })}
+        }}
       />
-      <RoleField value={input.role} onChange={(role) => setInput({ ...input, role })} />
-      {isLimited ? (
-        <ClusterRoleFields clusters={clusters} base="none" value={grants} onChange={setGrants} />
+      <RoleField {...form.field('role')} />
+      {form.values.role === 'none' ? (
+        <ClusterRoleFields clusters={clusters} base="none" {...form.field('clusters')} />
       ) : null}
       <NewPasswordField
-        field="password"
-        label={t({ en: 'Password', zh: '密码' })}
+        {...form.field('password')}
+        label={{ en: 'Password', zh: '密码' }}
         required
-        value={input.password}
-        onChange={(e) => setInput({ ...input, password: e.target.value })}
-        help={t(passwordHelp)}
+        help={passwordHelp}
       />
     </ActionForm>
   );
 }
 
 export function ResetPassword({ user, done }: ChangeProps) {
-  const update = useSave('updateUser', user.saved);
   const t = useT();
-  const [password, setPassword] = useState('');
+  const form = useRequestForm('updateUser', {
+    values: { userId: user.id, password: '' },
+    read: user.saved,
+    done,
+    success: {
+      en: 'Password changed. The user is signed out, and their API tokens are revoked.',
+      zh: '密码已修改，该用户已退出登录，其 API 令牌均已吊销。',
+    },
+  });
   return (
-    <ActionForm
-      send={() => update({ userId: user.id, password })}
-      done={done}
-      success={{
-        en: 'Password changed. The user is signed out, and their API tokens are revoked.',
-        zh: '密码已修改，该用户已退出登录，其 API 令牌均已吊销。',
-      }}
-      verb={{ en: 'Change', zh: '修改' }}
-    >
+    <ActionForm form={form} verb={{ en: 'Change', zh: '修改' }}>
       <p>
         {t({
           en: 'This signs the user out and revokes all their API tokens. Scripts that use those tokens stop working.',
@@ -104,27 +93,25 @@ export function ResetPassword({ user, done }: ChangeProps) {
         })}
       </p>
       <NewPasswordField
-        field="password"
+        {...form.field('password')}
         label={`${t({ en: 'New password of', zh: '新密码：' })} ${user.username}`}
         required
-        value={password}
-        onChange={(e) => setPassword(e.target.value)}
-        help={t(passwordHelp)}
+        help={passwordHelp}
       />
     </ActionForm>
   );
 }
 
 export function ChangeRole({ user, done }: ChangeProps) {
-  const update = useSave('updateUser', user.saved);
-  const [role, setRole] = useState(user.role as DeckRole);
+  const form = useRequestForm('updateUser', {
+    values: { userId: user.id, role: user.role as DeckRole },
+    read: user.saved,
+    done,
+    success: { en: 'Saved.', zh: '已保存。' },
+  });
   return (
-    <ActionForm
-      send={() => update({ userId: user.id, role })}
-      done={done}
-      success={{ en: 'Saved.', zh: '已保存。' }}
-    >
-      <RoleField value={role} onChange={setRole} />
+    <ActionForm form={form}>
+      <RoleField {...form.field('role')} />
     </ActionForm>
   );
 }

@@ -3,7 +3,8 @@
 import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send, useAction } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { useSave } from '@/components/form/use-save';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
@@ -25,6 +26,8 @@ const states = {
   disabled: ['stopped', { en: 'disabled', zh: '已停用' }],
 } as const;
 
+type Task = 'add' | 'role' | 'grant' | 'reset' | 'delete';
+
 interface Props {
   rows: UserRow[];
   clusters: GrantableCluster[];
@@ -35,11 +38,11 @@ interface Props {
 
 export function UsersPanel({ rows, clusters, ownId, heldIds }: Props) {
   const t = useT();
-  const [adding, setAdding] = useState(false);
-  const [resetting, setResetting] = useState<UserRow>();
-  const [changing, setChanging] = useState<UserRow>();
-  const [granting, setGranting] = useState<UserRow>();
-  const [leaving, setLeaving] = useState<UserRow>();
+  const [{ task, row: chosen }, setOpen] = useState<{ task?: Task; row?: UserRow }>({});
+  const close = () => setOpen({});
+  // The current row lets a form say that it is outdated.
+  const user = rows.find(({ id }) => id === chosen?.id) ?? chosen;
+  const name = user?.username;
   const heads = [
     t({ en: 'User name', zh: '用户名' }),
     t({ en: 'Role', zh: '角色' }),
@@ -58,7 +61,7 @@ export function UsersPanel({ rows, clusters, ownId, heldIds }: Props) {
       actions={
         <>
           {search}
-          <Button small kind="primary" onClick={() => setAdding(true)}>
+          <Button small kind="primary" onClick={() => setOpen({ task: 'add' })}>
             <UserPlus aria-hidden className="size-4" />
             {t({ en: 'Add user', zh: '添加用户' })}
           </Button>
@@ -74,47 +77,38 @@ export function UsersPanel({ rows, clusters, ownId, heldIds }: Props) {
             own={row.id === ownId}
             clusters={clusters}
             isHeld={heldIds.includes(row.id)}
-            onRole={() => setChanging(row)}
-            onGrant={() => setGranting(row)}
-            onReset={() => setResetting(row)}
-            onDelete={() => setLeaving(row)}
+            open={(next) => setOpen({ task: next, row })}
           />
         ))}
       </Table>
       {footer}
-      <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add user', zh: '添加用户' })}>
-        <AddUser clusters={clusters} done={() => setAdding(false)} />
+      <Dialog open={task === 'add'} onClose={close} title={t({ en: 'Add user', zh: '添加用户' })}>
+        <AddUser clusters={clusters} done={close} />
       </Dialog>
       <Dialog
-        open={changing !== undefined}
-        onClose={() => setChanging(undefined)}
-        title={t({ en: `Change the role of ${changing?.username}`, zh: `修改 ${changing?.username} 的角色` })}
+        open={task === 'role'}
+        onClose={close}
+        title={t({ en: `Change the role of ${name}`, zh: `修改 ${name} 的角色` })}
       >
-        {changing ? <ChangeRole user={changing} done={() => setChanging(undefined)} /> : null}
+        {user ? <ChangeRole user={user} done={close} /> : null}
       </Dialog>
       <Dialog
-        open={granting !== undefined}
-        onClose={() => setGranting(undefined)}
-        title={t({ en: `Cluster roles of ${granting?.username}`, zh: `${granting?.username} 的集群角色` })}
+        open={task === 'grant'}
+        onClose={close}
+        title={t({ en: `Cluster roles of ${name}`, zh: `${name} 的集群角色` })}
       >
-        {granting ? (
-          <ClusterRolesForm user={granting} clusters={clusters} done={() => setGranting(undefined)} />
-        ) : null}
+        {user ? <ClusterRolesForm user={user} clusters={clusters} done={close} /> : null}
       </Dialog>
-      <Dialog
-        open={resetting !== undefined}
-        onClose={() => setResetting(undefined)}
-        title={t({ en: 'New password', zh: '重设密码' })}
-      >
-        {resetting ? <ResetPassword user={resetting} done={() => setResetting(undefined)} /> : null}
+      <Dialog open={task === 'reset'} onClose={close} title={t({ en: 'New password', zh: '重设密码' })}>
+        {user ? <ResetPassword user={user} done={close} /> : null}
       </Dialog>
       <RemoveDialog
-        row={leaving}
-        remove={({ id }) => send('deleteUser', { userId: id })}
-        title={{ en: `Delete ${leaving?.username}?`, zh: `删除用户 ${leaving?.username}？` }}
+        row={task === 'delete' ? user : undefined}
+        remove={({ id }) => post('deleteUser', { userId: id })}
+        title={{ en: `Delete ${name}?`, zh: `删除用户 ${name}？` }}
         action={{ en: 'Delete', zh: '删除' }}
         success={{ en: 'User deleted.', zh: '已删除用户。' }}
-        onClose={() => setLeaving(undefined)}
+        onClose={close}
       >
         <p>
           {t({
@@ -127,7 +121,6 @@ export function UsersPanel({ rows, clusters, ownId, heldIds }: Props) {
   );
 }
 
-/** Give it a new key when the row changes, because it saves over what the row shows now. */
 function DisableButton({ row }: { row: UserRow }) {
   const t = useT();
   const { run, busy, error } = useAction(useSave('updateUser', row.saved), {
@@ -148,13 +141,10 @@ interface UserLineProps {
   own: boolean;
   clusters: GrantableCluster[];
   isHeld: boolean;
-  onRole: () => void;
-  onGrant: () => void;
-  onReset: () => void;
-  onDelete: () => void;
+  open: (task: Task) => void;
 }
 
-function UserLine({ row, own, clusters, isHeld, onRole, onGrant, onReset, onDelete }: UserLineProps) {
+function UserLine({ row, own, clusters, isHeld, open }: UserLineProps) {
   const t = useT();
   const isLocal = row.source === 'local';
   const [tone, state] = states[row.disabled ? 'disabled' : isHeld ? 'held' : 'active'];
@@ -173,24 +163,24 @@ function UserLine({ row, own, clusters, isHeld, onRole, onGrant, onReset, onDele
       <Td>
         <div className="flex flex-wrap gap-2">
           {isLocal && !own ? (
-            <Button small onClick={onRole}>
+            <Button small onClick={() => open('role')}>
               {t({ en: 'Change role…', zh: '修改角色…' })}
             </Button>
           ) : null}
           {isLocal && row.role !== 'administrator' && clusters.length > 0 ? (
-            <Button small onClick={onGrant}>
+            <Button small onClick={() => open('grant')}>
               {t({ en: 'Cluster roles…', zh: '集群角色…' })}
             </Button>
           ) : null}
           {isLocal ? (
-            <Button small onClick={onReset}>
+            <Button small onClick={() => open('reset')}>
               {t({ en: 'New password', zh: '重设密码' })}
             </Button>
           ) : null}
           {own ? null : (
             <>
-              <DisableButton key={JSON.stringify(row.saved)} row={row} />
-              <Button small kind="danger" onClick={onDelete}>
+              <DisableButton row={row} />
+              <Button small kind="danger" onClick={() => open('delete')}>
                 {t({ en: 'Delete…', zh: '删除…' })}
               </Button>
             </>

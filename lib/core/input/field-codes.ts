@@ -22,6 +22,11 @@ export const fieldOf: Record<string, string> = {
   'REPORT-CHANNEL': 'channelIds',
   'SECRET-KEY-COPY': 'copy',
   'SETUP-TOKEN': 'token',
+  'SIGN-IN-RETYPE': 'secret',
   'SUPPORT-RANGE': 'range',
+  'TOKEN-NAME': 'name',
+  'TOKEN-NAME-TAKEN': 'name',
+  'TOKEN-NO-CLUSTER': 'clusterIds',
+  'TWO-FACTOR-CODE': 'code',
   'USER-NAME-TAKEN': 'username',
 };

@@ -5,6 +5,7 @@ import { BUILD, BUILD_KEY } from '@/lib/core/build';
 import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
+import { updated } from '@/lib/core/http/updated';
 import { requireAnywhere } from '@/lib/identity/auth/scope';
 import { actorOf, requireUser } from '@/lib/identity/auth/session';
 import { queryOf } from './parse';
@@ -27,14 +28,7 @@ function paramsOf(request: AnyRequest, fields: Record<string, unknown>): Record<
 /** A tab of another build may mean something else by the same request. */
 function requireSameBuild(build: string | null): void {
   if (build === null || build === BUILD) return;
-  throw new AppError('DECK-UPDATED', {
-    en: 'Deck was updated after this page was loaded, so nothing was done.',
-    zh: '此页面加载后 Deck 已更新，因此未执行任何操作。',
-    remedy: {
-      en: 'Copy any text that you want to keep, then reload the page.',
-      zh: '请先复制需要保留的输入内容，再刷新页面。',
-    },
-  });
+  throw new AppError(updated.code, { ...updated.text, remedy: updated.remedy });
 }
 
 /** Performs a request for the signed-in user. server/front.mjs has checked the origin. */

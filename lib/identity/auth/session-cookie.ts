@@ -2,7 +2,9 @@ import 'server-only';
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { unescape as decode } from 'node:querystring';
 import { env } from '@/lib/core/env';
+import { singleton } from '@/lib/core/singleton';
 import { derivedKey } from '@/lib/platform/secrets/seal';
+import { restoreHold } from '@/lib/platform/settings/restore-hold';
 
 interface SessionOptions {
   secret: string;
@@ -11,11 +13,24 @@ interface SessionOptions {
   advanced: { cookiePrefix: string; useSecureCookies: boolean };
 }
 
+const lastRestore = () => singleton('cookie-names', () => ({ at: '' }));
+
+/** Call it before the first request. A restore happens only while Deck is stopped. */
+export async function nameCookies(): Promise<void> {
+  lastRestore().at = (await restoreHold())?.restoredAt ?? '';
+}
+
+/**
+ * Returns the start of the sign-in cookies' names, which differs between Decks because all ports of a host share their
+ * cookies. Standbys have the same key. So has a Deck that was restored from another's backup, but not the same restore.
+ */
+export const cookiePrefix = (): string => `deck-${derivedKey(`cookie-name:${lastRestore().at}`).slice(0, 8)}`;
+
 /** Returns the auth library's options for sessions and their cookie. */
 export const sessionOptions = (): SessionOptions => ({
   secret: derivedKey('sign-in'),
   session: { expiresIn: env().DECK_SESSION_HOURS * 3600, updateAge: 15 * 60 },
-  advanced: { cookiePrefix: 'deck', useSecureCookies: env().DECK_URL.startsWith('https:') },
+  advanced: { cookiePrefix: cookiePrefix(), useSecureCookies: env().DECK_URL.startsWith('https:') },
 });
 
 /** Returns the session token in a Cookie header, if it has the auth library's signature. */

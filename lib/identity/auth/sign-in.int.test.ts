@@ -1,10 +1,12 @@
 // @needs hosts=0
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { signIn } from '@/lib/identity/sign-in/sign-in';
 import { authenticate } from '@/lib/identity/tokens/authenticate';
 import { createToken } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';
+import { withKey } from '@/lib/platform/secrets/seal';
+import { HOLD_SETTING } from '@/lib/platform/settings/restore-hold';
 import { holdOnly } from '@/lib/testing/restore-hold';
 import { storeCluster } from '@/lib/testing/rows';
 import { withDatabase } from '@/lib/testing/runs/with-database';
@@ -12,6 +14,7 @@ import { auth } from './auth';
 import { changeOwnPassword } from './change-own-password';
 import { createFirstAdministrator, createUser } from './create-user';
 import { currentUser, requireUser } from './session';
+import { cookiePrefix, nameCookies } from './session-cookie';
 import { deleteUser, updateUser } from './update-user';
 
 const hashing = vi.hoisted(() => ({ now: 0, max: 0, verified: 0 }));
@@ -112,9 +115,30 @@ test('a stored token is not accepted without its signature', async () => {
   const where = { id: (await currentUser())?.sessionId ?? '' };
   const { token } = await db().session.findUniqueOrThrow({ where });
   for (const signature of ['', '.', '.%', `.${'A'.repeat(43)}%3D`]) {
-    request.headers = new Headers({ cookie: `deck.session_token=${token}${signature}` });
+    request.headers = new Headers({ cookie: `${cookiePrefix()}.session_token=${token}${signature}` });
     expect(await currentUser()).toBeUndefined();
   }
+});
+
+test('another Deck on the same host name has other cookies, even if it was restored from this one’s backup', async () => {
+  await begin('otto');
+  const own = cookiePrefix();
+  const cookie = request.headers.get('cookie');
+  expect(cookie).toMatch(new RegExp(`^${own}\\.session_token=`));
+  const other = withKey(Buffer.alloc(32, 1), cookiePrefix);
+  expect(other).not.toBe(own);
+  request.headers = new Headers({ cookie: `${other}.session_token=theirs; ${cookie}` });
+  // As a restart or a standby does.
+  await nameCookies();
+  expect(await currentUser()).toMatchObject({ name: 'otto' });
+  onTestFinished(async () => {
+    await db().setting.delete({ where: { key: HOLD_SETTING } });
+    await nameCookies();
+  });
+  const value = { held: [], restoredAt: new Date().toISOString() };
+  await db().setting.create({ data: { key: HOLD_SETTING, value } });
+  await nameCookies();
+  expect(cookiePrefix()).not.toBe(own);
 });
 
 test('the next request of a session sees a new role, and a disabled account', async () => {

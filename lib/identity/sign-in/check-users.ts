@@ -6,6 +6,7 @@ import { logger } from '@/lib/core/logger';
 import { type Job, type Round, startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { announce } from '@/lib/platform/announcements/announce';
+import { announce as announceChange } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { endAccess } from './end-access';
@@ -88,10 +89,12 @@ function checkAndRecord(id: ProviderId): Promise<PublicError | undefined> {
       await pauseUnchecked(id);
     }
     await announcePauses(id, startedAt);
+    const before = await db().signInProvider.findUnique({ where: { id } });
     await db().signInProvider.updateMany({
       where: { id },
       data: { checkedAt: new Date(), checkError: error ? JSON.parse(JSON.stringify(error)) : Prisma.DbNull },
     });
+    if (Boolean(before?.checkError) !== Boolean(error)) announceChange(['users']);
     return error;
   });
 }

@@ -17,7 +17,7 @@ import { mustUseTwoFactor } from './two-factor/policy';
 import { factors, spendCode } from './two-factor/verify';
 
 /** Holds the id of a Verification row. No session exists until the second step, so nothing else needs to check for it. */
-const waiting = signInCookie<string>('deck.second_step');
+const waiting = signInCookie<string>('second_step');
 
 export const refused = (): AppError =>
   new AppError('SIGN-IN-REFUSED', {

@@ -6,7 +6,7 @@ import { storedSetting, storeSetting } from './store';
 /** The drift check interval. */
 export const ConfigurationSettings = z.object({
   /** Minutes between two comparisons of inventory, Raft group and files. */
-  driftMinutes: z.coerce.number().int().min(1).max(1440).default(10),
+  driftMinutes: z.coerce.number<number>().int().min(1).max(1440).default(10),
 });
 export type ConfigurationSettings = z.infer<typeof ConfigurationSettings>;
 

@@ -7,13 +7,13 @@ import { storedSetting, storeSetting } from './store';
 /** Polling intervals and metrics retention. */
 export const StatusSettings = z.object({
   /** Seconds between polls of a cluster whose page is open. */
-  watchedS: z.coerce.number().min(1).max(60).default(1),
+  watchedS: z.coerce.number<number>().min(1).max(60).default(1),
   /** Seconds between polls of any other cluster. */
-  idleS: z.coerce.number().min(2).max(600).default(10),
+  idleS: z.coerce.number<number>().min(2).max(600).default(10),
   /** Hours for which one-minute averages are kept. */
-  minutesH: z.coerce.number().int().min(1).max(168).default(24),
+  minutesH: z.coerce.number<number>().int().min(1).max(168).default(24),
   /** Days for which metrics are kept. After a week, they are hourly averages. */
-  historyD: z.coerce.number().int().min(1).max(365).default(90),
+  historyD: z.coerce.number<number>().int().min(1).max(365).default(90),
 });
 export type StatusSettings = z.infer<typeof StatusSettings>;
 

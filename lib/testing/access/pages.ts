@@ -8,8 +8,7 @@ export const pageRules: Partial<Record<Rule, string[]>> = {
     'GET /readyz',
     'GET /sign-in/oidc',
     'GET /sign-in/oidc/callback',
-    'cancelSignInAction',
-    'enrolAtSignInAction',
+    'POST /sign-in/end',
     'page /',
     'page /setup',
     'page /sign-in',
@@ -17,7 +16,6 @@ export const pageRules: Partial<Record<Rule, string[]>> = {
     'secondStepAction',
     'setupAction',
     'signInAction',
-    'signOutAction',
   ],
   'viewer on any': [
     'page /alerts',

@@ -6,7 +6,6 @@ import { returnUrl } from '@/lib/identity/auth/return-url';
 import { currentUser } from '@/lib/identity/auth/session';
 import { waitingUser } from '@/lib/identity/sign-in/steps';
 import { offerAuthenticator } from '@/lib/identity/sign-in/two-factor/enrol';
-import { cancelSignInAction, enrolAtSignInAction, secondStepAction } from './actions';
 
 export const metadata: Metadata = { title: 'Two-factor sign-in · 双重认证' };
 
@@ -26,9 +25,6 @@ export default async function SecondStepPage({
       back={back}
       name={user?.name}
       offer={user && !user.isEnrolled ? offerAuthenticator(user) : undefined}
-      verify={secondStepAction}
-      enrol={enrolAtSignInAction}
-      cancel={cancelSignInAction}
     />
   );
 }

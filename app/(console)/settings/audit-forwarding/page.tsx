@@ -27,7 +27,7 @@ export default async function AuditForwardingPage() {
         }
       />
       {view ? (
-        <SyslogState view={view} />
+        <SyslogState first={view} />
       ) : (
         <Panel>
           <EmptyState title={t({ en: 'Audit entries are not forwarded', zh: '未转发审计记录' })}>

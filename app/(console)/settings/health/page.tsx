@@ -9,8 +9,7 @@ import { listChannels } from '@/lib/alerts/channels/channels';
 import { ruleTexts } from '@/lib/alerts/checks/present';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { getT } from '@/lib/core/i18n/locale';
-import { withRemedies } from '@/lib/core/remedies/remedies';
-import { jobStates } from '@/lib/core/scheduler/scheduler';
+import { shownJobs } from '@/lib/entry/pages/background-jobs';
 import { pageUser } from '@/lib/identity/auth/session';
 import { ownState } from '@/lib/monitoring/status/own-state';
 import { keyView } from '@/lib/platform/settings/saved-key';
@@ -27,7 +26,7 @@ export default async function HealthPage() {
       <PageHeader title={t({ en: 'Deck’s health', zh: 'Deck 运行状况' })} />
       <div className="flex flex-col gap-4">
         <TransportPanel state={ownState()} />
-        <JobsPanel jobs={withRemedies(jobStates())} />
+        <JobsPanel first={shownJobs()} />
         {key ? <KeyPanel view={key} /> : null}
         {channels.length > 0 ? (
           <Panel title={t({ en: 'Where alerts are sent', zh: '告警发送到' })}>

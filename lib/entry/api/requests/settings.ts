@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { ConfirmInput, confirmHeld } from '@/lib/continuity/restore/confirm';
 import { download } from '@/lib/core/http/download';
 import { versionOf } from '@/lib/core/versions';
+import { shownJobs } from '@/lib/entry/pages/background-jobs';
 import { ConfigurationSettings, saveConfigurationSettings } from '@/lib/platform/settings/configuration';
 import { createMetricsToken, removeMetricsToken } from '@/lib/platform/settings/metrics-token';
 import { confirmKey, KeyCopyInput } from '@/lib/platform/settings/saved-key';
@@ -129,6 +130,8 @@ export const settings = {
     input: Receiver,
     run: testReceiver,
   }),
+  readForwardingState: request({ method: 'GET', role: 'administrator', run: () => forwardingView() }),
+  listBackgroundJobs: request({ method: 'GET', role: 'administrator', run: async () => shownJobs() }),
   createMetricsToken: request({
     ...change,
     audit: 'setting.metrics-token',
@@ -154,5 +157,11 @@ export const settings = {
   // Deck's key is never in the hands of a token. Scripts use `deck confirm-key`.
   confirmKey: request({ ...change, audit: 'deck.confirm-key', input: KeyCopyInput, run: confirmKey }),
   // A restore can bring back revoked tokens, so a person decides what works again.
-  confirmHeld: request({ ...change, audit: 'deck.restore-confirm', input: ConfirmInput, run: confirmHeld }),
+  confirmHeld: request({
+    ...change,
+    audit: 'deck.restore-confirm',
+    subjects: ['settings', 'users', 'approvals', 'runs', 'backups'],
+    input: ConfirmInput,
+    run: confirmHeld,
+  }),
 };

@@ -70,6 +70,7 @@ export const signIn = {
   offerAuthenticator: request({
     ...own,
     audit: 'two-factor.enrol',
+    subjects: [],
     run: (_input, _actor, { user }) => offerAuthenticator(user),
   }),
   enrolAuthenticator: request({

@@ -19,9 +19,9 @@ import {
 } from './client';
 import { discover, type Provider, withKeys } from './discovery';
 
-const started = signInCookie<Challenge & { back: string }>('deck.oidc');
+const started = signInCookie<Challenge & { back: string }>('oidc');
 /** The sign-in page shows this, rather than a message in its address that anyone could write. */
-export const oidcFailure = signInCookie<PublicError>('deck.oidc_failure');
+export const oidcFailure = signInCookie<PublicError>('oidc_failure');
 
 async function currentProvider(): Promise<Provider> {
   const config = await activeProvider('oidc');

@@ -2,6 +2,7 @@
 import { Agent, fetch } from 'undici';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { createFirstAdministrator } from '@/lib/identity/auth/create-user';
+import { cookiePrefix } from '@/lib/identity/auth/session-cookie';
 import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { equip, jar, orCode, sessionsOf, userNamed } from '@/lib/testing/sign-in/browser';
@@ -154,13 +155,13 @@ test('an authorisation response works only once, and only in the browser that re
   provider.accounts.set('emma', { preferred_username: 'emma', groups: ['运维'] });
   const foreign = await authorize('emma');
   const own = await authorize('emma');
-  const cookie = jar.get('deck.oidc') ?? '';
+  const cookie = jar.get(`${cookiePrefix()}.oidc`) ?? '';
   const withQuery = (name: string) =>
     new URLSearchParams({ ...Object.fromEntries(own), [name]: foreign.get(name) ?? '' });
   expect(await finish(withQuery('state'))).toBe('SIGN-IN-EXPIRED');
   expect(await finish(withQuery('code'))).toBe('SIGN-IN-EXPIRED');
   for (const outcome of ['/hosts', 'SIGN-IN-EXPIRED']) {
-    jar.set('deck.oidc', cookie);
+    jar.set(`${cookiePrefix()}.oidc`, cookie);
     expect(await finish(own)).toBe(outcome);
   }
   expect(await finish(await authorize('nobody'))).toBe('OIDC-DENIED');

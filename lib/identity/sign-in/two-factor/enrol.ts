@@ -1,6 +1,7 @@
 import 'server-only';
 import { createOTP } from '@better-auth/utils/otp';
 import { encode } from 'uqr';
+import { AppError, isAppError } from '@/lib/core/errors';
 import { endStreamsOfSession } from '@/lib/identity/auth/streams';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -41,6 +42,12 @@ async function storeRecoveryCodes(tx: Tx, userId: string): Promise<string[]> {
   return codes;
 }
 
+/** The form has two codes, and this error is about the old authenticator's. */
+function atCurrent(error: unknown): never {
+  if (!isAppError(error) || error.code !== 'TWO-FACTOR-CODE') throw error;
+  throw new AppError(error.code, { ...error.text, ...error.detail, fields: { current: error.text } });
+}
+
 /** Sets up or replaces a user's authenticator, and ends their other sessions. Returns new recovery codes. Throws TWO-FACTOR-CODE. */
 export async function enrol(
   { id, sessionId = '' }: { id: string; sessionId?: string },
@@ -51,7 +58,7 @@ export async function enrol(
   const lastStep = secret && (await stepOf(secret, input.code));
   if (!secret || !lastStep) throw wrongCode();
   const replaces = (await db().twoFactor.count({ where: { id } })) > 0;
-  if (replaces) await spendCode(id, input.current ?? '');
+  if (replaces) await spendCode(id, input.current ?? '').catch(atCurrent);
   const { codes, ended } = await db().$transaction(async (tx) => {
     if (replaces) await tx.twoFactor.deleteMany({ where: { id } });
     else if (await tx.twoFactor.count({ where: { id } })) throw wrongCode();

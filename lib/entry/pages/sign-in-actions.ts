@@ -1,5 +1,6 @@
 'use server';
 
+// The only server actions. They have no session to check, and the first two also work before a page's script has loaded.
 import { redirect } from 'next/navigation';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { withRemedies } from '@/lib/core/remedies/remedies';
@@ -8,13 +9,18 @@ import { createFirstAdministrator } from '@/lib/identity/auth/create-user';
 import { requestAddress } from '@/lib/identity/auth/session';
 import { requireSafeName } from '@/lib/identity/auth/setup-name';
 import { needsSetupToken, requireSetupToken } from '@/lib/identity/auth/setup-token';
+import { CodeInput, EnrolInput } from '@/lib/identity/sign-in/schemas';
 import { SignInInput, signIn } from '@/lib/identity/sign-in/sign-in';
+import { enrolAtSignIn, takeSecondStep } from '@/lib/identity/sign-in/steps';
 import { auditingRefusal } from '@/lib/platform/audit/denied';
 
-export interface AuthFormState {
+interface AuthFormState {
   error?: PublicError;
   username?: string;
 }
+
+/** Next would hide the message of an error that an action throws. */
+const failure = (error: unknown): { error: PublicError } => ({ error: withRemedies(publicError(error)) });
 
 /** Runs `work` and redirects to the page it returns. An action can receive any input, not only its form's fields. */
 async function attempt(
@@ -30,7 +36,7 @@ async function attempt(
   try {
     next = await work(input, fields);
   } catch (error) {
-    return { error: withRemedies(publicError(error)), username: input.username };
+    return { ...failure(error), username: input.username };
   }
   redirect(next);
 }
@@ -56,4 +62,18 @@ export async function setupAction(_state: AuthFormState, form: FormData): Promis
     });
     return signIn(input);
   });
+}
+
+/** Takes the second step, or with a `ticket` sets it up and returns the recovery codes. The first step's cookie names the user. */
+export async function secondStepAction(
+  input: { code: string } | EnrolInput,
+): Promise<{ codes: string[] } | { error: PublicError }> {
+  try {
+    const { code } = CodeInput.parse(input);
+    if ('ticket' in input) return { codes: await enrolAtSignIn(EnrolInput.parse(input)) };
+    await takeSecondStep(code);
+    return { codes: [] };
+  } catch (error) {
+    return failure(error);
+  }
 }
