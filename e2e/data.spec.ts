@@ -149,7 +149,9 @@ test('an administrator creates a DolphinDB account, manages its permissions and 
   await page.getByRole('button', { name: 'Permissions of loader' }).click();
   await dialog.getByLabel('Table').fill('dfs://trades/filsl');
   await dialog.getByRole('button', { name: 'Allow' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('The cluster has no table named dfs://trades/filsl.');
+  await expect(dialog.getByLabel('Table')).toHaveAccessibleDescription(
+    /The cluster has no table named dfs:\/\/trades\/filsl\./,
+  );
   await dialog.getByLabel('Table').fill('dfs://trades/fills');
   await dialog.getByRole('button', { name: 'Allow' }).click();
   await expect(dialog.getByRole('listitem')).toHaveText(/allowed TABLE_READ dfs:\/\/trades\/fills/);

@@ -1,6 +1,6 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Options, SelectField } from '@/components/ui/field';
@@ -41,11 +41,12 @@ export function InstallDialog({ clusterId, file, onClose }: Props & { file: Plug
   const { controllers } = useCapabilities();
   const nodes = usePlugins(clusterId).data?.nodes ?? [];
   const isScript = file.kind === 'script';
-  const [script, setScript] = useState<'startup' | 'postStart'>(
-    /post.?start/i.test(file.name) ? 'postStart' : 'startup',
-  );
-  // An alias, `role:` and a role, or empty for the default.
-  const [choice, setChoice] = useState('');
+  // No value can be wrong. `choice` is an alias, `role:` and a role, or empty for the default.
+  const form = useFields<{ script: 'startup' | 'postStart'; choice: string }>({
+    script: /post.?start/i.test(file.name) ? 'postStart' : 'startup',
+    choice: '',
+  });
+  const { script, choice } = form.values;
   const aliases = nodes
     .filter(({ alias, role }) => [alias, `role:${role}`].includes(choice))
     .map(({ alias }) => alias);
@@ -56,14 +57,11 @@ export function InstallDialog({ clusterId, file, onClose }: Props & { file: Plug
       title={t({ en: `Install ${file.name}`, zh: `安装 ${file.name}` })}
       verb={{ en: 'Install', zh: '安装' }}
       onClose={onClose}
+      fields={form}
       form={
         isScript ? (
           <div className="grid gap-3 sm:grid-cols-2">
-            <SelectField
-              label={t({ en: 'Run as', zh: '脚本类型' })}
-              value={script}
-              onChange={({ target }) => setScript(target.value as typeof script)}
-            >
+            <SelectField {...form.field('script')} label={{ en: 'Run as', zh: '脚本类型' }}>
               <option value="startup">
                 {t({ en: 'startup: before scheduled jobs load', zh: 'startup：加载定时作业之前' })}
               </option>
@@ -72,11 +70,7 @@ export function InstallDialog({ clusterId, file, onClose }: Props & { file: Plug
               </option>
             </SelectField>
             {controllers ? (
-              <SelectField
-                label={t({ en: 'Nodes', zh: '节点' })}
-                value={choice}
-                onChange={({ target }) => setChoice(target.value)}
-              >
+              <SelectField {...form.field('choice')} label={{ en: 'Nodes', zh: '节点' }}>
                 <option value="">
                   {t({ en: 'All data and compute nodes', zh: '所有数据节点和计算节点' })}
                 </option>

@@ -1,6 +1,8 @@
 'use client';
 
-import { shownError, useRequest } from '@/components/form/use-request';
+import { useQuery } from '@tanstack/react-query';
+import { read } from '@/components/form/requests';
+import { shownError } from '@/components/form/use-request';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { DiffView } from '@/components/ui/diff-view';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -11,9 +13,6 @@ import { aliasesOf } from '@/lib/cluster/plugins/states';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 
-/** Read when the dialog opens, because scripts may have changed since the table was. */
-const once = { retry: 0, gcTime: 0, refetchOnWindowFocus: false };
-
 interface Props {
   clusterId: string;
   name: string;
@@ -23,14 +22,20 @@ interface Props {
 /** Adds a plugin to preloadModules, as an ordinary change of the configuration. */
 export function PreloadDialog({ clusterId, name, onClose }: Props) {
   const t = useT();
-  const config = useRequest('getConfig', { clusterId }, once);
-  const plugins = useRequest(
-    'getPlugins',
-    { clusterId },
-    { ...once, queryKey: ['preload-plugins', clusterId] },
-  );
-  const error = config.error ?? plugins.error;
-  const change = config.data && plugins.data && preloadChange(name, plugins.data.nodes, config.data);
+  // Read once, when the dialog opens: scripts may have changed since the table was read, and a review must stay as it is.
+  const { data: change, error } = useQuery({
+    queryKey: ['preload', { clusterId, name }],
+    async queryFn({ signal }) {
+      const [config, { nodes }] = await Promise.all([
+        read('getConfig', { clusterId }, signal),
+        read('getPlugins', { clusterId }, signal),
+      ]);
+      return preloadChange(name, nodes, config);
+    },
+    retry: 0,
+    gcTime: 0,
+    refetchOnReconnect: false,
+  });
   const { documents = [], added = [], skipped = [] } = change ?? {};
   const title = t({ en: `Preload ${name}`, zh: `预加载 ${name}` });
   return (

@@ -1,9 +1,8 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { UploadForm } from '@/components/inventory/packages/upload-form';
 import { Button } from '@/components/ui/button';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
@@ -42,19 +41,12 @@ interface Props {
 }
 
 function PluginUpload({ clusterId }: { clusterId: string }): ReactNode {
-  const router = useRouter();
-  const close = useCloseDialog();
-  const done = (): void => {
-    close();
-    router.refresh();
-  };
-  return <UploadForm kind="plugin" clusterId={clusterId} done={done} />;
+  return <UploadForm kind="plugin" clusterId={clusterId} done={useCloseDialog()} />;
 }
 
 /** The files that Deck can install on this cluster. */
 export function Uploads({ clusterId, files, mayInstall }: Props) {
   const t = useT();
-  const router = useRouter();
   const [installing, setInstalling] = useState<PluginFile>();
   const [removing, setRemoving] = useState<PluginFile>();
   const title = t({ en: 'Uploaded files', zh: '已上传的文件' });
@@ -136,14 +128,13 @@ export function Uploads({ clusterId, files, mayInstall }: Props) {
       ) : null}
       <RemoveDialog
         row={removing}
-        remove={({ id }) => send('deletePluginFile', { fileId: id })}
+        remove={({ id }) => post('deletePluginFile', { fileId: id })}
         title={{
           en: `Remove ${removing?.fileName ?? ''} from Deck?`,
           zh: `从 Deck 删除 ${removing?.fileName ?? ''}？`,
         }}
         success={{ en: 'File removed', zh: '文件已删除' }}
         onClose={() => setRemoving(undefined)}
-        onRemoved={() => router.refresh()}
       >
         {t({
           en: 'The hosts keep what is installed. No cluster can install this file any more, and a run that has yet to send it will fail.',

@@ -1,4 +1,3 @@
 import { useRequest } from '@/components/form/use-request';
 
-export const usePlugins = (clusterId: string) =>
-  useRequest('getPlugins', { clusterId }, { retry: 0, refetchOnWindowFocus: false });
+export const usePlugins = (clusterId: string) => useRequest('getPlugins', { clusterId }, { retry: 0 });

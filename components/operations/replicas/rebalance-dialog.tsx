@@ -1,6 +1,6 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Options, SelectField } from '@/components/ui/field';
 import { Table, Td } from '@/components/ui/table';
@@ -74,23 +74,25 @@ function RebalancePlan({ nodes, routes, batches }: RebalanceShown) {
 /** Reviews and starts a rebalance. */
 export default function RebalanceDialog({ clusterId, onClose }: { clusterId: string; onClose: () => void }) {
   const t = useT();
-  const [batchSize, setBatchSize] = useState(100);
+  // No value can be wrong.
+  const form = useFields({ batchSize: 100 });
   return (
     <OperationDialog
       kind="rebalance"
-      input={{ clusterId, batchSize }}
+      input={{ clusterId, ...form.values }}
       title={t({ en: 'Rebalance the data nodes', zh: '数据再平衡' })}
       verb={verb}
       onClose={onClose}
+      fields={form}
       form={
         <SelectField
-          label={t({ en: 'Replicas per batch', zh: '每批副本数' })}
-          help={t({
+          label={{ en: 'Replicas per batch', zh: '每批副本数' }}
+          help={{
             en: 'Deck moves replicas in batches, and you can pause after any batch. If the move would take more than 50 batches, Deck increases the batch size.',
             zh: '每批结束后都可以暂停任务。批数超过 50 时，Deck 会自动增大每批的数量。',
-          })}
-          value={batchSize}
-          onChange={(e) => setBatchSize(Number(e.target.value))}
+          }}
+          {...form.field('batchSize')}
+          onChange={(e) => form.set({ batchSize: Number(e.target.value) })}
         >
           <Options of={['20', '100', '1000']} />
         </SelectField>

@@ -1,6 +1,6 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Options, SelectField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
@@ -22,8 +22,9 @@ export default function RepairDialog({
   onClose,
 }: RepairChoice & { clusterId: string; onClose: () => void }) {
   const t = useT();
-  const [only, setOnly] = useState('');
-  const [keep, setKeep] = useState('');
+  // No value can be wrong.
+  const form = useFields({ only: '', keep: '' });
+  const { only, keep } = form.values;
   const { name, effect } = repairTexts[repair];
   const chosen = problems.filter(({ id }) => !only || id === only);
   const holders = [...new Set(chosen.flatMap(({ replicas }) => replicas.map(({ alias }) => alias)))].sort();
@@ -38,15 +39,12 @@ export default function RepairDialog({
       verb={name}
       danger={isDestructive(repair)}
       onClose={onClose}
+      fields={form}
       form={
         <>
           <p>{t(effect)}</p>
           {problems.length > 1 ? (
-            <SelectField
-              label={t({ en: 'Chunks to repair', zh: '要修复的 chunk' })}
-              value={only}
-              onChange={(e) => setOnly(e.target.value)}
-            >
+            <SelectField label={{ en: 'Chunks to repair', zh: '要修复的 chunk' }} {...form.field('only')}>
               <option value="">
                 {t({ en: `All ${problems.length}`, zh: `全部 ${problems.length} 个` })}
               </option>
@@ -59,9 +57,9 @@ export default function RepairDialog({
           ) : null}
           {mustChoose ? (
             <SelectField
-              label={t({ en: 'Keep the replica on', zh: '保留该节点上的副本' })}
+              label={{ en: 'Keep the replica on', zh: '保留该节点上的副本' }}
+              {...form.field('keep')}
               value={isComplete ? keep : ''}
-              onChange={(e) => setKeep(e.target.value)}
             >
               <option value="">{t({ en: 'choose a node', zh: '选择节点' })}</option>
               <Options of={holders} />

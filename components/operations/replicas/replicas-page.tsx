@@ -1,9 +1,8 @@
 'use client';
 
-import { useMutation } from '@tanstack/react-query';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { shownError, useRequest } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -31,12 +30,9 @@ export function ReplicasPage({ clusterId, mayOperate }: { clusterId: string; may
       refetchInterval: ({ state }) => (state.data?.checking ? 1000 : 10_000),
     },
   );
-  const check = useMutation({
-    mutationFn: () => post('checkReplicas', { clusterId }),
-    onSettled: () => refetch(),
-  });
-  const failure = check.error ?? error;
-  const problem = failure ? <ErrorNotice error={shownError(failure)} /> : null;
+  const check = useAction('checkReplicas', { done: () => refetch(), failed: () => refetch() });
+  const failure = check.error ?? (error && shownError(error));
+  const problem = failure ? <ErrorNotice error={failure} /> : null;
   const checking = <Spinner label={t({ en: 'Checking the replicas…', zh: '正在检查副本…' })} />;
   if (!data) return problem ?? checking;
   const worst = problemKinds.find((kind) => data.problems.some((each) => each.kind === kind));
@@ -50,9 +46,9 @@ export function ReplicasPage({ clusterId, mayOperate }: { clusterId: string; may
             <Time at={data.checkedAt} />
           </p>
         ) : null}
-        {data.checking || check.isPending ? checking : null}
+        {data.checking || check.busy ? checking : null}
         {mayOperate ? (
-          <Button small className="ml-auto" busy={check.isPending} onClick={() => check.mutate()}>
+          <Button small className="ml-auto" busy={check.busy} onClick={() => check.run({ clusterId })}>
             {t({ en: 'Check now', zh: '立即检查' })}
           </Button>
         ) : null}

@@ -33,18 +33,17 @@ export function AccessPanel({
     <Panel>
       <FoldRow title={title}>
         <TextField
-          field="table"
           className="max-w-2xl px-4 py-3"
-          label={t({ en: 'Table', zh: '数据表' })}
-          help={t({
+          label={{ en: 'Table', zh: '数据表' }}
+          help={{
             en: 'The access shown is based on the permissions of each account and its groups. The creator of a database may have more permissions than are shown here.',
             zh: '依据各账户及其用户组的权限得出；数据库的创建者可能拥有更多权限。',
-          })}
+          }}
           mono
           list={list}
           placeholder="dfs://database/table"
           value={table}
-          onChange={(e) => setTable(e.target.value.trim())}
+          onChange={(e) => setTable(e.target.value)}
         />
         <datalist id={list}>
           {tables?.names.map((path) => (

@@ -31,24 +31,21 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
   const [ending, setEnding] = useState<Ending>();
   const [entitling, setEntitling] = useState<string>();
   const [limiting, setLimiting] = useLimitsLink();
-  const { data, error, refetch } = useRequest(
+  const { data, error } = useRequest(
     'getAccounts',
     { clusterId },
     { queryKey: ['getAccounts', { clusterId }, deckAccount] },
   );
   if (!data) return <Pending error={error} label={{ en: 'loading…', zh: '正在加载…' }} />;
   const entitled = [...data.accounts, ...data.groups].find(({ name }) => name === entitling);
-  // Forms wait for this, so that the next one opens with the saved values and their version.
-  const changed = () => refetch();
   const close = () => {
     setAdding(false);
     setEnding(undefined);
     setResetting(undefined);
-    void refetch();
   };
   return (
     <div className="flex flex-col gap-3">
-      <LocksPanel clusterId={clusterId} mayChange={mayChange} {...data} changed={changed} />
+      <LocksPanel clusterId={clusterId} mayChange={mayChange} {...data} />
       <AccountsTable
         accounts={data.accounts}
         mayChange={mayChange}
@@ -58,13 +55,7 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
         onReset={setResetting}
         onEnd={setEnding}
       />
-      <GroupsPanel
-        clusterId={clusterId}
-        mayChange={mayChange}
-        {...data}
-        onRights={setEntitling}
-        changed={changed}
-      />
+      <GroupsPanel clusterId={clusterId} mayChange={mayChange} {...data} onRights={setEntitling} />
       {data.accounts.length > 0 ? <AccessPanel clusterId={clusterId} {...data} /> : null}
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add account', zh: '添加账户' })}>
         <AddAccount clusterId={clusterId} groups={data.groups.map(({ name }) => name)} done={close} />
@@ -80,13 +71,11 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
             {...entitled}
             offered={data.offered.rights}
             schemas={data.schemas}
-            changed={changed}
           />
         ) : null}
       </Dialog>
       <Dialog
         open={resetting !== undefined}
-        // A failed attempt may have changed the password but not the lock.
         onClose={close}
         title={t({ en: `New password for ${resetting}`, zh: `重设 ${resetting} 的密码` })}
       >
@@ -99,7 +88,6 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
           name={limiting}
           data={data}
           mayChange={mayChange}
-          changed={changed}
           onClose={() => setLimiting(undefined)}
         />
       ) : null}

@@ -1,7 +1,8 @@
 'use client';
 
-import { useId, useRef, useState } from 'react';
+import { useId, useRef } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
+import { type Fields, useFields } from '@/components/form/use-fields';
 import { useRequest } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -41,14 +42,10 @@ export function useObjects(clusterId: string) {
   return useRequest('getAccountObjects', { clusterId }, { retry: 0 }).data;
 }
 
-function ObjectField(props: {
-  clusterId: string;
-  scope: Exclude<Scope, 'cluster'>;
-  value: string;
-  onChange: (value: string) => void;
-}) {
-  const { clusterId, scope, value, onChange } = props;
-  const t = useT();
+type Values = Pick<RightChange, 'right' | 'object'>;
+
+function ObjectField(props: { clusterId: string; scope: Exclude<Scope, 'cluster'>; form: Fields<Values> }) {
+  const { clusterId, scope, form } = props;
   const list = useId();
   const objects = useObjects(clusterId);
   const found = scope === 'prefix' ? undefined : objects?.[scope];
@@ -56,16 +53,14 @@ function ObjectField(props: {
   return (
     <>
       <TextField
-        field="object"
-        label={t(scope === 'prefix' ? { en: 'Database prefix', zh: '数据库前缀' } : objectWords[scope])}
+        {...form.field('object')}
+        label={scope === 'prefix' ? { en: 'Database prefix', zh: '数据库前缀' } : objectWords[scope]}
         mono
         required
         autoComplete="off"
         list={list}
-        value={value}
-        onChange={(e) => onChange(e.target.value.trim())}
         placeholder={scopes[scope].example ?? found?.names[0]}
-        help={t(found?.unread ?? (none || scopes[scope].help || orAll))}
+        help={found?.unread ?? (none || scopes[scope].help || orAll)}
       />
       <datalist id={list}>
         {found?.names.map((name) => (
@@ -82,8 +77,6 @@ export interface AddRightProps {
   /** The permissions that the server has. */
   offered: RightName[];
   change: Action<RightChange, Verified>;
-  /** Called to refetch the permissions. */
-  changed: () => Promise<unknown>;
 }
 
 const unverified: Text = {
@@ -92,16 +85,13 @@ const unverified: Text = {
 };
 
 /** Form for granting or denying a permission. */
-export function AddRight({ clusterId, name, offered, change, changed }: AddRightProps) {
+export function AddRight({ clusterId, name, offered, change }: AddRightProps) {
   const t = useT();
   const toast = useToast();
-  const [right, setRight] = useState<RightName>('TABLE_READ');
-  const [object, setObject] = useState('');
+  const form = useFields<Values>({ right: 'TABLE_READ', object: '' });
+  const { right, object } = form.values;
   const { run, busy, error } = useAction(change, {
-    done: ({ verified }) => {
-      toast('ok', t(verified ? { en: 'Done.', zh: '已设置。' } : unverified));
-      return changed();
-    },
+    done: ({ verified }) => toast('ok', t(verified ? { en: 'Done.', zh: '已设置。' } : unverified)),
   });
   const { scope } = rights[right];
   // After a conflict the form is submitted again without a click, which must not turn a denial into a grant.
@@ -121,18 +111,13 @@ export function AddRight({ clusterId, name, offered, change, changed }: AddRight
   // It has no line in the list from which to revoke it.
   const isUnlisted = right === 'CATALOG_MANAGE';
   return (
-    <Form
-      onSubmit={() =>
-        run({ clusterId, name, how: how.current, right, object: scope === 'cluster' ? '' : object })
-      }
-    >
+    <Form form={form} onSubmit={() => run({ clusterId, name, how: how.current, ...form.checked() })}>
       <SelectField
-        label={t({ en: 'Permission', zh: '权限' })}
-        value={right}
+        {...form.field('right')}
+        label={{ en: 'Permission', zh: '权限' }}
         onChange={(e) => {
           const next = e.target.value as RightName;
-          if (rights[next].scope !== scope) setObject('');
-          setRight(next);
+          form.set({ right: next, object: rights[next].scope === scope ? object : '' });
         }}
       >
         {Object.entries(scopes).map(([kind, { group }]) => {
@@ -148,9 +133,7 @@ export function AddRight({ clusterId, name, offered, change, changed }: AddRight
           );
         })}
       </SelectField>
-      {scope === 'cluster' ? null : (
-        <ObjectField clusterId={clusterId} scope={scope} value={object} onChange={setObject} />
-      )}
+      {scope === 'cluster' ? null : <ObjectField clusterId={clusterId} scope={scope} form={form} />}
       <ErrorNotice error={error} />
       <div className="flex gap-2">
         {button('grant', { en: 'Allow', zh: '允许' })}

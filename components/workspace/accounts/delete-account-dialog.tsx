@@ -1,7 +1,7 @@
 'use client';
 
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { useT } from '@/lib/core/i18n/client';
 import type { AccountRef } from '@/lib/workspace/accounts/types';
 
@@ -13,7 +13,7 @@ export function DeleteAccountDialog({ clusterId, name, onClose }: Props) {
   return (
     <RemoveDialog
       row={{ id: name }}
-      remove={() => send('deleteAccount', { clusterId, name })}
+      remove={() => post('deleteAccount', { clusterId, name })}
       title={{ en: `Delete ${name}?`, zh: `删除 ${name}？` }}
       action={{ en: 'Delete', zh: '删除' }}
       success={{ en: 'Account deleted.', zh: '账户已删除。' }}

@@ -3,7 +3,7 @@
 import { Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -21,12 +21,10 @@ interface Props extends ClusterAccounts {
   clusterId: string;
   mayChange: boolean;
   onRights: (name: string) => void;
-  /** Called after the cluster's groups or their members change. */
-  changed: () => Promise<unknown>;
 }
 
 /** A cluster's groups with their members and the permissions that they grant. */
-export function GroupsPanel({ clusterId, accounts, groups, mayChange, onRights, changed }: Props) {
+export function GroupsPanel({ clusterId, accounts, groups, mayChange, onRights }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<Group | 'new'>();
   const [removing, setRemoving] = useState<string>();
@@ -38,7 +36,8 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, onRights, 
       textOf: ({ name, members }) => `${name} ${members.join(' ')}`,
     },
   });
-  const known = editing === 'new' ? undefined : editing;
+  const known =
+    editing === 'new' ? undefined : (groups.find(({ name }) => name === editing?.name) ?? editing);
   const add = mayChange ? (
     <Button small onClick={() => setEditing('new')}>
       <Users aria-hidden className="size-4" />
@@ -92,26 +91,20 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, onRights, 
             : t({ en: 'Add group', zh: '添加用户组' })
         }
       >
-        {editing ? (
-          <GroupForm
-            clusterId={clusterId}
-            accounts={accounts}
-            {...(known && { group: known })}
-            done={async () => {
-              await changed();
-              setEditing(undefined);
-            }}
-          />
-        ) : null}
+        <GroupForm
+          clusterId={clusterId}
+          accounts={accounts}
+          group={known}
+          done={() => setEditing(undefined)}
+        />
       </Dialog>
       <RemoveDialog
         row={removing === undefined ? undefined : { id: removing }}
-        remove={({ id }) => send('deleteAccountGroup', { clusterId, name: id })}
+        remove={({ id }) => post('deleteAccountGroup', { clusterId, name: id })}
         title={{ en: `Delete ${removing}?`, zh: `删除 ${removing}？` }}
         action={{ en: 'Delete', zh: '删除' }}
         success={{ en: 'Group deleted.', zh: '用户组已删除。' }}
         onClose={() => setRemoving(undefined)}
-        onRemoved={changed}
       >
         <p>
           {t({

@@ -1,13 +1,9 @@
 'use client';
 
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
-import { Button } from '@/components/ui/button';
+import { ActionForm } from '@/components/form/action-form';
+import { NumberField } from '@/components/form/number-field';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
-import { TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
 import { show } from '@/lib/core/show';
@@ -41,31 +37,34 @@ interface Props {
   name: string;
   data: ClusterAccounts;
   mayChange: boolean;
-  /** Reads the accounts again. */
-  changed: () => Promise<unknown>;
   onClose: () => void;
 }
 
+type Limits = Partial<Record<LimitName, number | null | undefined>>;
+
+/** Only what the user has edited is sent, so that even overwriting keeps another administrator's change to the rest. */
+const editsOf = ({ first, now }: Record<'first' | 'now', Limits>): Limits =>
+  Object.fromEntries(limitNames.filter((name) => now[name] !== first[name]).map((name) => [name, now[name]]));
+
 function LimitsForm(props: Props & { account: ClusterAccount }) {
-  const { clusterId, name, account, data, mayChange, changed, onClose } = props;
+  const { clusterId, name, account, data, mayChange, onClose } = props;
   const t = useT();
   const toast = useToast();
-  // Only what the user has edited is sent, so that even overwriting keeps another administrator's change to the rest.
-  const [typed, setTyped] = useState<Partial<Record<LimitName, string>>>({});
-  const save = useSave('setAccountLimits', savedLimits(account));
-  const { run, busy, error } = useAction(save, {
-    failed: changed,
-    done: async ({ verified }) => {
+  const own: Limits = Object.fromEntries(limitNames.map((limit) => [limit, ownLimit(account, limit)]));
+  const form = useRequestForm('setAccountLimits', {
+    values: { first: own, now: { ...own } },
+    input: (values) => ({ clusterId, name, ...editsOf(values) }),
+    read: savedLimits(account),
+    done: ({ verified }) => {
       const unreported = {
         en: 'Limits saved. This server does not report them, so Deck could not verify them.',
         zh: '资源限制已保存。该服务器不返回这些限制，Deck 无法核实。',
       };
       toast('ok', t(verified ? { en: 'Limits saved.', zh: '资源限制已保存。' } : unreported));
-      await changed();
       onClose();
     },
   });
-  const edits = Object.entries(typed).map(([limit, text]) => [limit, text === '' ? null : Number(text)]);
+  const isUnchanged = Object.keys(editsOf(form.values)).length === 0;
   const placeholder = (limit: LimitName): string => {
     if (account.limits[limit] === undefined) return t({ en: 'not reported', zh: '服务器未返回' });
     const usual = defaultLimits(account.isAdmin)[limit];
@@ -74,10 +73,10 @@ function LimitsForm(props: Props & { account: ClusterAccount }) {
       : t({ en: `${usual} (default)`, zh: `${usual}（默认）` });
   };
   const blocked = mayChange
-    ? edits.length === 0 && t({ en: 'Change a limit first.', zh: '请先修改一项限制。' })
-    : t({ en: 'Only an administrator can change limits.', zh: '只有管理员可以修改资源限制。' });
+    ? isUnchanged && { en: 'Change a limit first.', zh: '请先修改一项限制。' }
+    : { en: 'Only an administrator can change limits.', zh: '只有管理员可以修改资源限制。' };
   return (
-    <Form onSubmit={() => run({ clusterId, name, ...Object.fromEntries(edits) })}>
+    <ActionForm form={form} verb={{ en: 'Save limits', zh: '保存限制' }} blocked={blocked} onClose={onClose}>
       <p>
         {account.own
           ? t({
@@ -89,31 +88,19 @@ function LimitsForm(props: Props & { account: ClusterAccount }) {
               zh: '清空某一项即可恢复默认值。客户端可能需要重新连接，修改才会生效。',
             })}
       </p>
-      {data.offered.limits.map((limit) => {
-        const { label, help, min, max, step } = LIMITS[limit];
-        return (
-          <TextField
-            key={limit}
-            type="number"
-            label={t(label)}
-            help={t(help)}
-            min={min}
-            max={max}
-            step={step}
-            readOnly={!mayChange}
-            placeholder={placeholder(limit)}
-            field={limit}
-            value={typed[limit] ?? ownLimit(account, limit) ?? ''}
-            onChange={(e) => setTyped({ ...typed, [limit]: e.target.value })}
-          />
-        );
-      })}
-      <DialogFooter onClose={onClose} {...(error && { error })}>
-        <Button type="submit" kind="primary" busy={busy} blocked={blocked}>
-          {t({ en: 'Save limits', zh: '保存限制' })}
-        </Button>
-      </DialogFooter>
-    </Form>
+      {data.offered.limits.map((limit) => (
+        <NumberField
+          key={limit}
+          {...form.field(`now.${limit}`, limit)}
+          label={LIMITS[limit].label}
+          help={LIMITS[limit].help}
+          decimal={LIMITS[limit].step < 1}
+          empty="null"
+          readOnly={!mayChange}
+          placeholder={placeholder(limit)}
+        />
+      ))}
+    </ActionForm>
   );
 }
 

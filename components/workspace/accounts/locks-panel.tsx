@@ -26,14 +26,12 @@ function reasonOf({ address, lockedAt = '?', endsAt = '?' }: AccountLock): Text 
 interface Props extends Pick<ClusterAccounts, 'locks' | 'locksUnread'> {
   clusterId: string;
   mayChange: boolean;
-  changed: () => void;
 }
 
 /** The locked users, if there are any. Disabled accounts are marked in the list of accounts instead. */
-export function LocksPanel({ clusterId, locks = [], locksUnread, mayChange, changed }: Props) {
+export function LocksPanel({ clusterId, locks = [], locksUnread, mayChange }: Props) {
   const t = useT();
   const { run, busy, error } = useAction('unlockAccount', {
-    done: changed,
     success: { en: 'Account unlocked.', zh: '账户已解锁。' },
   });
   const locked = locks.filter(({ ofDisabled }) => !ofDisabled);

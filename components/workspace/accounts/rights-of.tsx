@@ -65,10 +65,11 @@ interface Props extends Omit<AddRightProps, 'change'> {
 
 /** Lists the permissions of an account or group, and lets the user revoke or grant them. */
 export function ChangeRights({ rights, schemas, ...props }: Props) {
-  const { clusterId, name, changed } = props;
+  const { clusterId, name } = props;
   const t = useT();
+  // Both controls act on the list as it is shown. They share the save, so that each knows what the other has changed.
   const change = useSave('changeAccountRight', savedRights({ rights }));
-  const { run, busy, error } = useAction(change, { done: changed, success: { en: 'Done.', zh: '已撤销。' } });
+  const { run, busy, error } = useAction(change, { success: { en: 'Done.', zh: '已撤销。' } });
   const lines = rights.flatMap(({ right, allowed, objects }) =>
     (objects.length > 0 ? objects : ['']).map((object) => ({ right, allowed, object })),
   );

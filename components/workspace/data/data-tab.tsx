@@ -1,5 +1,6 @@
 'use client';
 
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { shownError, useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
@@ -13,11 +14,13 @@ import { SearchField } from '@/components/ui/search-field';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
 import type { RoleName } from '@/lib/core/roles';
+import type { RequestName } from '@/lib/entry/api/requests';
 import { FreeSpace } from './old-data/free-space';
 import { useTimeDatabases } from './old-data/requests';
 import { Missed } from './parts';
 import { TableList } from './table-list';
-import { useRefresh } from './use-refresh';
+
+const figures: RequestName[] = ['listTables', 'getTableFigures', 'listTimePartitions', 'getDatabaseMonths'];
 
 interface Props {
   clusterId: string;
@@ -37,7 +40,10 @@ export function DataTab({ clusterId, userRole, nodes, without: first = '' }: Pro
   const { data, error, isFetching } = useRequest('listTables', { clusterId });
   // Requested together with the tables, so that both share one scan.
   const timeDatabases = useTimeDatabases(clusterId);
-  const refresh = useRefresh(clusterId);
+  const queries = useQueryClient();
+  const refresh = (): void => {
+    for (const name of figures) void queries.invalidateQueries({ queryKey: [name, { clusterId }] });
+  };
   const again = (
     <Button small busy={isFetching} onClick={refresh}>
       {t({ en: 'Refresh', zh: '刷新' })}

@@ -44,8 +44,8 @@ export function TableList({ clusterId, tables }: { clusterId: string; tables: Ta
   const refs = shown.map(({ database, name, mark }) => ({ database, name, ...(mark && { mark }) }));
   const { data: figures, isPending } = useQuery({
     queryKey: ['getTableFigures', { clusterId, tables: refs }],
-    queryFn: async () => {
-      const found = await post('getTableFigures', { clusterId, tables: refs });
+    queryFn: async ({ signal }) => {
+      const found = await post('getTableFigures', { clusterId, tables: refs }, signal);
       return new Map(shown.map((table, i) => [nameOf(table), found[i]]));
     },
     enabled: shown.length > 0,

@@ -43,7 +43,7 @@ export function ActivityView({ clusterId, mayEnd, mayReadOutput }: Props) {
   const [asked, setAsked] = useState<Ending>();
   const [opened, setOpened] = useState<ScheduledJob>();
   const [ended, setEnded] = useState<ReadonlySet<string>>(new Set());
-  const { data, error, refetch } = useRequest('getWork', { clusterId }, { refetchInterval: renewMs });
+  const { data, error } = useRequest('getWork', { clusterId }, { refetchInterval: renewMs });
   if (!data) return <Pending error={error} label={{ en: 'loading…', zh: '正在查询各节点…' }} />;
   if (data.nodes === 0)
     return (
@@ -109,10 +109,7 @@ export function ActivityView({ clusterId, mayEnd, mayReadOutput }: Props) {
         <StopDialog
           clusterId={clusterId}
           ending={asked}
-          onEnded={() => {
-            setEnded((before) => new Set([...before, keyOf(asked)]));
-            void refetch();
-          }}
+          onEnded={() => setEnded((before) => new Set([...before, keyOf(asked)]))}
           onClose={() => setAsked(undefined)}
         />
       ) : null}

@@ -1,9 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
@@ -27,25 +24,26 @@ const settingOf = (choice: AccountChoice) => ({ on: choice === 'own', operators:
 /** The cluster's setting for own accounts. */
 export function OwnAccountsPanel({ clusterId, saved, mayLoosen, atOnce, folded }: SettingProps) {
   const t = useT();
-  const router = useRouter();
-  const [choice, setChoice] = useState(saved);
-  const { run, busy, error } = useAction(useSave('setQueryAccounts', settingOf(saved)), {
+  // No value can be wrong.
+  const form = useRequestForm('setQueryAccounts', {
+    values: { choice: saved },
+    input: ({ choice }) => ({ clusterId, ...settingOf(choice) }),
+    read: settingOf(saved),
     success: { en: 'Saved.', zh: '已保存。' },
-    done: () => router.refresh(),
   });
-  const store = (chosen: AccountChoice) => run({ clusterId, ...settingOf(chosen) });
+  const { choice } = form.values;
   const choose = (chosen: AccountChoice) => {
-    setChoice(chosen);
-    if (atOnce) store(chosen);
+    form.set({ choice: chosen });
+    if (atOnce) form.ifValid(form.send);
   };
   const title = t({ en: 'Query access', zh: '查询权限' });
-  const form = (
-    <Form className="flex flex-col gap-3 p-4" onSubmit={() => store(choice)}>
+  const content = (
+    <Form form={form} className="flex flex-col gap-3 p-4">
       <OwnAccountsField value={choice} loosest={mayLoosen ? 'shared' : saved} onChange={choose} />
-      <ErrorNotice error={error} />
-      {choice === saved || (atOnce && !error) ? null : (
+      <ErrorNotice error={form.error} />
+      {choice === saved || (atOnce && form.busy) ? null : (
         <div className="flex items-center gap-3">
-          <Button type="submit" kind="primary" busy={busy}>
+          <Button type="submit" kind="primary" busy={form.busy}>
             {t({ en: 'Save', zh: '保存' })}
           </Button>
           <p className="text-muted">
@@ -58,11 +56,11 @@ export function OwnAccountsPanel({ clusterId, saved, mayLoosen, atOnce, folded }
       )}
     </Form>
   );
-  if (!folded) return <Panel title={title}>{form}</Panel>;
+  if (!folded) return <Panel title={title}>{content}</Panel>;
   return (
     <Panel>
       <FoldRow title={title} hint={t(accountWords[saved])}>
-        {form}
+        {content}
       </FoldRow>
     </Panel>
   );

@@ -1,28 +1,31 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { useState } from 'react';
+import { ActionForm } from '@/components/form/action-form';
 import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Asks for the user's own DolphinDB account. */
 export function QueryLogin({ clusterId }: { clusterId: string }) {
   const t = useT();
-  const [user, setUser] = useState('');
-  const [password, setPassword] = useState('');
   // The page reloads, because the query cache holds what the previous account could see.
-  const { run, busy, error } = useAction('logInToQuery', {
+  const form = useRequestForm('logInToQuery', {
+    values: { clusterId, user: '', password: '' },
     done: () => location.reload(),
-    failed: () => setPassword(''),
+    failed: (): void => form.set({ password: '' }),
   });
   return (
     <Panel title={t({ en: 'Log in to DolphinDB', zh: '登录 DolphinDB' })}>
-      <Form className="flex max-w-md flex-col gap-3 p-4" onSubmit={() => run({ clusterId, user, password })}>
+      <ActionForm
+        form={form}
+        verb={{ en: 'Log in', zh: '登录' }}
+        className="flex max-w-md flex-col gap-3 p-4"
+        buttonClass="self-start"
+      >
         <p className="text-muted">
           {t({
             en: 'On this cluster, you run scripts under your own DolphinDB account. Deck keeps the password in memory until you sign out. If you have no account, ask a Deck administrator to add one on Data → Accounts.',
@@ -30,29 +33,19 @@ export function QueryLogin({ clusterId }: { clusterId: string }) {
           })}
         </p>
         <TextField
-          field="user"
-          label={t({ en: 'DolphinDB account', zh: 'DolphinDB 账户' })}
+          {...form.field('user')}
+          label={{ en: 'DolphinDB account', zh: 'DolphinDB 账户' }}
           required
-          maxLength={100}
           autoComplete="off"
-          value={user}
-          onChange={(event) => setUser(event.target.value)}
         />
         <TextField
-          field="password"
-          label={t({ en: 'DolphinDB password', zh: 'DolphinDB 密码' })}
+          {...form.field('password')}
+          label={{ en: 'DolphinDB password', zh: 'DolphinDB 密码' }}
           type="password"
           required
-          maxLength={200}
           autoComplete="new-password"
-          value={password}
-          onChange={(event) => setPassword(event.target.value)}
         />
-        <ErrorNotice error={error} />
-        <Button type="submit" kind="primary" busy={busy} className="self-start">
-          {t({ en: 'Log in', zh: '登录' })}
-        </Button>
-      </Form>
+      </ActionForm>
     </Panel>
   );
 }
@@ -60,8 +53,7 @@ export function QueryLogin({ clusterId }: { clusterId: string }) {
 /** Names the DolphinDB account that runs the user's scripts. */
 export function LoggedInAs({ clusterId, user }: { clusterId: string; user: string }) {
   const t = useT();
-  const router = useRouter();
-  const { run, busy, error } = useAction('logOutOfQuery', { done: () => router.refresh() });
+  const { run, busy, error } = useAction('logOutOfQuery');
   return (
     <div className="flex flex-wrap items-center gap-3">
       <p className="text-muted">

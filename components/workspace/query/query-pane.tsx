@@ -11,7 +11,6 @@ import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
-import type { RequestName } from '@/lib/entry/api/requests';
 import type { NamedTable } from '@/lib/workspace/query/named-tables';
 import { Editor } from './editor';
 import type { Word } from './language';
@@ -37,7 +36,6 @@ function useSession(
   { node, session }: QueryTab,
   keep: (session: QueryTab['session']) => void,
 ) {
-  const queries = useQueryClient();
   const toast = useToast();
   const t = useT();
   const [ran, setRan] = useState<Ran>();
@@ -49,8 +47,6 @@ function useSession(
     setRan(undefined);
     setRan(await answer);
     setRunning(false);
-    for (const name of ['listPastQueries', 'listNodeDatabases', 'listShellVariables'] satisfies RequestName[])
-      void queries.invalidateQueries({ queryKey: [name, { clusterId }] });
   };
   const begin = async (script: string): Promise<Ran | undefined> => {
     try {

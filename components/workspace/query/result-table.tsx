@@ -58,8 +58,9 @@ export function ResultTable({ table }: { table: DdbTable }) {
           // biome-ignore lint/suspicious/noArrayIndexKey: rows of a result have no identity but their place
           <tr key={table.offset + i}>
             {row.map((cell, j) => {
-              const shown = displayText(cell, table.columns[j]?.type);
-              const exact = cellText(cell);
+              const type = table.columns[j]?.type;
+              const shown = displayText(cell, type);
+              const exact = cellText(cell, type);
               const title = shown === exact ? undefined : exact;
               return (
                 // biome-ignore lint/suspicious/noArrayIndexKey: as above

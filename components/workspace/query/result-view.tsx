@@ -3,10 +3,10 @@
 import { ChartLine, Download } from 'lucide-react';
 import { useState } from 'react';
 import { addressOf, read } from '@/components/form/requests';
-import { shownError } from '@/components/form/use-request';
+import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
-import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
 import { PageButtons } from '@/components/ui/page-buttons';
 import { formatDuration } from '@/lib/core/format/units';
@@ -43,8 +43,11 @@ interface Props {
 function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { initial: DdbValue }) {
   const t = useT();
   const [value, setValue] = useState(initial);
-  const [busy, setBusy] = useState(false);
-  const [error, setError] = useState<ShownError>();
+  const { shellId = '', variable } = ran;
+  const { run, busy, error } = useAction(
+    (offset: number) => read('getResultPage', { clusterId, shellId, variable, offset, limit: rows }),
+    { done: setValue },
+  );
   const table = asTable(value);
   if (!table)
     return (
@@ -52,16 +55,6 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
         {t({ en: 'The script returned no result.', zh: '执行完成，无返回结果。' })}
       </p>
     );
-  const { shellId, variable } = ran;
-  const go = async (offset: number) => {
-    if (!shellId) return;
-    setBusy(true);
-    setError(undefined);
-    await read('getResultPage', { clusterId, shellId, variable, offset, limit: rows })
-      .then(setValue)
-      .catch((thrown) => setError(shownError(thrown)));
-    setBusy(false);
-  };
   const to = table.offset + table.rows.length;
   const from = table.total === 0 ? 0 : table.offset + 1;
   const drawable = shellId && onChart && table.total > 1 && table.columns.some(({ type }) => isNumeric(type));
@@ -103,7 +96,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
             total={table.total}
             size={rows}
             busy={busy}
-            onGo={go}
+            onGo={run}
           />
         ) : null}
         {shellId && !variable ? (

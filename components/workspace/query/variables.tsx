@@ -5,10 +5,10 @@ import { Table, Td } from '@/components/ui/table';
 import { bytes } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
 
-/** The variables of a session. */
+/** The variables of a session. It is mounted anew after each script. */
 export function Variables({ clusterId, shellId }: { clusterId: string; shellId: string }) {
   const t = useT();
-  const { data = [] } = useRequest('listShellVariables', { clusterId, shellId }, { retry: 0 });
+  const { data = [] } = useRequest('listShellVariables', { clusterId, shellId }, { retry: 0, staleTime: 0 });
   if (data.length === 0) return null;
   const heads = [
     { en: 'Name', zh: '名称' },

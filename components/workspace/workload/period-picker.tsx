@@ -1,10 +1,12 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { DateField } from '@/components/form/date-field';
+import { useFields } from '@/components/form/use-fields';
 import { Button } from '@/components/ui/button';
 import { Form } from '@/components/ui/form';
 import { useT, useZone } from '@/lib/core/i18n/client';
+import { isoDate } from '@/lib/core/input/typed-date';
 import type { Period } from '@/lib/workspace/workload/types';
 import { fieldValue, HOUR_MS, typedPeriod } from '@/lib/workspace/workload/view/period';
 import { Choice } from './choice';
@@ -20,6 +22,8 @@ const ends = [
   { name: 'to', en: 'To', zh: '结束' },
 ] as const;
 
+const reversed = { en: 'Enter a start that is before the end.', zh: '开始时间必须早于结束时间。' };
+
 interface Props {
   period: Period;
   now: number;
@@ -32,18 +36,20 @@ interface Props {
 export function PeriodPicker({ period, now, onChange, onLatest }: Props): ReactNode {
   const t = useT();
   const zone = useZone();
-  const [edit, setEdit] = useState<{ of: Period; from: string; to: string; isRejected?: boolean }>();
-  const isCurrent = edit?.of.from === period.from && edit.of.to === period.to;
-  const shown = isCurrent
-    ? edit
-    : { of: period, from: fieldValue(period.from, zone), to: fieldValue(period.to, zone) };
+  const shown = { from: fieldValue(period.from, zone), to: fieldValue(period.to, zone) };
+  const form = useFields(shown, {
+    check: ({ from, to }) => ({
+      from: Boolean(isoDate(to, 'moment')) && !typedPeriod(from, to, zone) && reversed,
+    }),
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the fields follow a period that is chosen in another way
+  useEffect(() => form.reset(), [shown.from, shown.to]);
   const submit = (): void => {
-    const typed = typedPeriod(shown.from, shown.to, zone);
-    setEdit({ ...shown, isRejected: !typed });
+    const typed = typedPeriod(form.checked().from, form.checked().to, zone);
     if (typed) onChange(typed);
   };
   return (
-    <Form onSubmit={submit} className="flex flex-wrap items-center gap-x-3 gap-y-2 text-sm">
+    <Form form={form} onSubmit={submit} className="flex flex-wrap items-center gap-x-3 gap-y-2 text-sm">
       <Choice
         label={{ en: 'Period', zh: '时间段' }}
         options={presets}
@@ -54,21 +60,15 @@ export function PeriodPicker({ period, now, onChange, onLatest }: Props): ReactN
       {ends.map(({ name, ...label }) => (
         <DateField
           key={name}
+          {...form.field(name)}
           kind="moment"
           required
           className="flex-row! flex-wrap items-center gap-x-1.5 max-md:w-full"
           label={<span className="inline-block max-md:w-12">{t(label)}</span>}
           title={zone}
-          value={shown[name]}
-          onChange={(typed) => setEdit({ ...shown, isRejected: false, [name]: typed })}
         />
       ))}
       <Button type="submit">{t({ en: 'Show queries', zh: '查看查询' })}</Button>
-      {isCurrent && edit.isRejected ? (
-        <p role="alert" className="w-full text-failed md:text-right">
-          {t({ en: 'Enter a start that is before the end.', zh: '开始时间必须早于结束时间。' })}
-        </p>
-      ) : null}
     </Form>
   );
 }

@@ -33,9 +33,19 @@ const named = new RegExp(
   'gi',
 );
 
+/** In market data, a token is what is traded. Its symbol is shorter than any access token. */
+const tradedToken =
+  /^(?:(?:base|quote)_?)?token(?:_?(?:id|name|symbol|pair|type))?\s*=\s*["'`][\w./-]{1,12}["']?$/i;
+const inCondition = /\b(?:where\s+|(?:and|or|having)[ \t]+|where\b[^;()\n]*,[ \t]*)\(*(?:\w+\.)?$/i;
+
+function hideNamed(found: string, name: string, at: number, script: string): string {
+  const isColumn = tradedToken.test(found) && inCondition.test(script.slice(Math.max(0, at - 200), at));
+  return isColumn ? found : `${name}***`;
+}
+
 /** Returns a user's script without the passwords that can be recognised in it. */
 export const redactScript = (script: string): string =>
-  redact(script, [], Number.POSITIVE_INFINITY).replace(connecting, '$1(***)').replace(named, '$1***');
+  redact(script, [], Number.POSITIVE_INFINITY).replace(connecting, '$1(***)').replace(named, hideNamed);
 
 const withCredentials = new RegExp(
   String.raw`\b(?:${credentialFunctions}|createAccessToken|getAuthenticatedUserTicket|\w+::connect\w*)\s*\(|\b(?:pwd|password)=[^\s"']`,

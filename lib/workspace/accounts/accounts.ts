@@ -1,5 +1,6 @@
 import 'server-only';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { AppError } from '@/lib/core/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { accessTokens } from '@/lib/protocols/dolphindb/access-tokens';
 import {
@@ -18,11 +19,11 @@ import { version } from '@/lib/protocols/dolphindb/nodes';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { accountStates } from './account-states';
-import { ASK, change, requireOther } from './change';
+import { ASK, audited, change, requireOther } from './change';
 import { limitsOn } from './limit-table';
 import { CATALOGS, rightsOn } from './rights';
 import { savedLimits, savedMembers, savedRights } from './saved';
-import type { AccountRef, ClusterAccounts, GroupInput, NewAccount } from './types';
+import { type AccountRef, BUILT_IN, type ClusterAccounts, type GroupInput, type NewAccount } from './types';
 
 export { changeRight } from './change-right';
 export { disableAccount, resetAccountPassword } from './disable';
@@ -67,14 +68,27 @@ async function groupNamed(session: DdbSession, name: string): Promise<ServerGrou
   return (await serverGroups(session, ASK)).find((group) => group.name === name);
 }
 
-/** Creates an account on a cluster. Throws like `accountsOf`. */
+/** Works on the leader, unless an account or group has the name. Permissions name both alike. */
+const ifFree = (
+  { clusterId, name }: AccountRef,
+  work: (session: DdbSession, own: string) => Promise<void>,
+): Promise<void> =>
+  onClusterLeader(clusterId, async (session, own) => {
+    if (name !== own && !BUILT_IN.has(name) && !(await serverHolder(session, name, ASK)))
+      return work(session, own);
+    const taken = {
+      en: `The cluster already has an account or group named ${name}.`,
+      zh: `集群中已有名为 ${name} 的账户或用户组。`,
+    };
+    const remedy = { en: 'Choose another name.', zh: '请换一个名称。' };
+    throw new AppError('ACCOUNT-NAME-TAKEN', { ...taken, remedy, fields: { name: taken } });
+  });
+
+/** Creates an account on a cluster. Throws like `accountsOf`, and ACCOUNT-NAME-TAKEN. */
 export function createAccount(input: NewAccount, actor: Actor): Promise<void> {
   const { groups, isAdmin } = input;
-  return change(
-    'account.create',
-    { ...input, record: NO_RECORD, details: { isAdmin, groups } },
-    actor,
-    (session) => createServerAccount(session, input),
+  return audited('account.create', { ...input, record: NO_RECORD, details: { isAdmin, groups } }, actor, () =>
+    ifFree(input, (session) => createServerAccount(session, input)),
   );
 }
 
@@ -98,12 +112,14 @@ export function deleteAccount(account: AccountRef, actor: Actor): Promise<void> 
   );
 }
 
-/** Creates a group on a cluster. Throws like `accountsOf`, and ACCOUNT-OWN if Deck's account is a member. */
+/** Creates a group on a cluster. Throws like `createAccount`, and ACCOUNT-OWN if Deck's account is a member. */
 export function createGroup({ members, ...group }: GroupInput, actor: Actor): Promise<void> {
-  return change('group.create', { ...group, details: { members } }, actor, (session, own) => {
-    requireOther(members, own);
-    return createServerGroup(session, group.name, members);
-  });
+  return audited('group.create', { ...group, details: { members } }, actor, () =>
+    ifFree(group, (session, own) => {
+      requireOther(members, own);
+      return createServerGroup(session, group.name, members);
+    }),
+  );
 }
 
 /** Replaces a group's members. Throws like `accountsOf`, and ACCOUNT-OWN if Deck's account would join or leave. */

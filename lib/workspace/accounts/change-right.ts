@@ -42,9 +42,13 @@ async function existing(
   const similar = names.find((name) => name.toLowerCase() === typed.toLowerCase());
   if (similar && (scope === 'catalog' || scope === 'schema')) return similar;
   const { en, zh } = objectWords[scope];
-  throw new AppError('ACCOUNT-RIGHT-OBJECT', {
+  const missing = {
     en: `The cluster has no ${en.toLowerCase()} named ${show(object)}. No permission was changed.`,
     zh: `集群中不存在 ${show(object)}（${zh}），权限未作任何修改。`,
+  };
+  throw new AppError('ACCOUNT-RIGHT-OBJECT', {
+    ...missing,
+    fields: { object: missing },
     remedy: {
       en: 'Choose an object from the list, or create it first. A table is written as dfs://database/table, a shared table as node:name, and a schema as catalog.schema.',
       zh: '请从列表中选择对象，或先创建该对象。数据表写作 dfs://database/table，共享表写作 node:name，schema 写作 catalog.schema。',

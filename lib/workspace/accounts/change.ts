@@ -8,6 +8,7 @@ import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { type DisabledRecord, writeRecord } from './disabled-record';
@@ -75,6 +76,8 @@ export function audited<T>(
         change = { before, after };
       });
     } catch (error) {
+      // A part of it may have been done.
+      announce(['accounts'], [clusterId]);
       await writeAudit(db(), actor, failedWith(entry(), error));
       throw error;
     }

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { outcome } from '@/lib/testing/outcome';
-import { changeRight, createGroup, deleteGroup, setMembers } from './accounts';
+import { changeRight, createAccount, createGroup, deleteGroup, setMembers } from './accounts';
 import type { RightChange } from './types';
 
 const { session, changes, reset } = vi.hoisted(() => {
@@ -72,3 +72,13 @@ test.each([
   await change();
   expect(changes).toEqual([call]);
 });
+
+test.each(['eve', 'ops', 'deck', 'admin'])(
+  'the name %s is taken, for an account and for a group',
+  async (name) => {
+    const account = { ...named(name), password: 'First-pw-1', isAdmin: false, groups: [] };
+    expect(await outcome(createAccount(account, anna))).toBe('ACCOUNT-NAME-TAKEN');
+    expect(await outcome(createGroup({ ...named(name), members: [] }, anna))).toBe('ACCOUNT-NAME-TAKEN');
+    expect(changes).toEqual([]);
+  },
+);

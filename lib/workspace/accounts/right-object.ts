@@ -1,4 +1,5 @@
 import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
 import { rights } from './rights';
 import type { RightChange } from './types';
 
@@ -10,6 +11,9 @@ export function sharedName(object: string): { name: string; alias: string | unde
   return { name, alias };
 }
 
+const refusal = ({ en, zh, ...rest }: Text & { remedy?: Text }): AppError =>
+  new AppError('ACCOUNT-RIGHT', { en, zh, ...rest, fields: { object: { en, zh } } });
+
 /**
  * Returns the `objs` argument of grant, deny or revoke, or an empty string to omit it. Throws ACCOUNT-RIGHT for
  * input that servers do not accept.
@@ -19,7 +23,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
   if (scope === 'cluster') return '';
   const everything = object === '' || object === '*';
   if (everything && scope === 'computeGroup' && how !== 'revoke')
-    throw new AppError('ACCOUNT-RIGHT', {
+    throw refusal({
       en: `The ${right} permission needs the name of a compute group.`,
       zh: `${right} 权限的对象须为计算组名。`,
       remedy: { en: 'Set it for each compute group in turn.', zh: '请逐个计算组设置。' },
@@ -27,7 +31,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
   // Servers before 2.00.9 take no object for these two.
   if (everything) return right === 'DB_OWNER' || right === 'DB_MANAGE' ? '' : '*';
   if (scope === 'prefix' && how === 'deny')
-    throw new AppError('ACCOUNT-RIGHT', {
+    throw refusal({
       en: `You cannot deny ${right} for specific databases. You can deny it only for all databases.`,
       zh: `不能针对指定数据库禁止 ${right} 权限，只能对全部数据库禁止。`,
       remedy: {
@@ -36,7 +40,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       },
     });
   if (scope === 'prefix' && how === 'grant' && !object.endsWith('*'))
-    throw new AppError('ACCOUNT-RIGHT', {
+    throw refusal({
       en: `The ${right} permission needs a database prefix that ends in *, such as dfs://research*.`,
       zh: `${right} 权限的对象须为以 * 结尾的数据库名前缀，例如 dfs://research*。`,
     });

@@ -67,7 +67,8 @@ function shortestFloat(value: number): string {
 }
 
 /** Returns a cell's exact text, for copying and export. */
-export const cellText = (cell: Cell | undefined): string => textOf(cell, String);
+export const cellText = (cell: Cell | undefined, type = ''): string =>
+  textOf(cell, type.startsWith('FLOAT') ? shortestFloat : String);
 
 /** Returns a cell's text for display, without floating-point noise. DECIMAL and large LONG values arrive as text and stay exact. */
 export const displayText = (cell: Cell | undefined, type = ''): string =>

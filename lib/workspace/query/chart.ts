@@ -110,7 +110,7 @@ function resolved({ table, step }: Points, x: number, by: number): Point[] {
     return nth;
   };
   return table.rows.flatMap((row, i) => {
-    const label = x < 0 ? String(i * step + 1) : cellText(row[x]);
+    const label = x < 0 ? String(i * step + 1) : cellText(row[x], type);
     if (!order.has(label)) order.set(label, order.size);
     const at =
       x < 0 || isNumeric(type)
@@ -119,7 +119,7 @@ function resolved({ table, step }: Points, x: number, by: number): Point[] {
           ? label && momentOf(label)
           : order.get(label);
     if (typeof at !== 'number') return [];
-    const group = by < 0 ? '' : cellText(row[by]);
+    const group = by < 0 ? '' : cellText(row[by], table.columns[by]?.type);
     return { at, label, nth: next(`${at} ${group}`), group, row };
   });
 }

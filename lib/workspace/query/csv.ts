@@ -8,9 +8,12 @@ const harmless = (text: string) => (Number.isNaN(Number(text)) ? noFormula(text)
 export function* csvOf(page: (offset: number) => DdbValue): Generator<string> {
   let table = asTable(page(0));
   if (!table) return;
-  yield csvMark + csvLine(table.columns.map(({ name }) => harmless(name)));
+  const { columns } = table;
+  yield csvMark + csvLine(columns.map(({ name }) => harmless(name)));
   while (table && table.rows.length > 0) {
-    yield table.rows.map((row) => csvLine(row.map(cellText).map(harmless))).join('');
+    yield table.rows
+      .map((row) => csvLine(row.map((cell, i) => harmless(cellText(cell, columns[i]?.type)))))
+      .join('');
     table = asTable(page(table.offset + table.rows.length));
   }
 }

@@ -18,6 +18,28 @@ select count(*) from t where note = "known-one"`;
   expect(withoutSecrets('select 1 + 1', String, 6)).toBe('select…');
 });
 
+test.each([
+  'select * from t where token="BTC"',
+  "select * from t where day = 2024.01.02, t.token = 'BTC-USDT' and (baseToken=`ETH or token_id = `X1)",
+  'select * from t\nwhere\n  token = "BTC"\n  and quote_token = "USD"',
+])('a condition on a column of traded tokens is stored whole: %s', (script) => {
+  expect(withoutSecrets(script, String, 10_000)).toBe(script);
+});
+
+test.each([
+  'token = "s3cret"',
+  'f(url, token="s3cret")',
+  'select * from t where a = 1; f(url, token="s3cret")',
+  'select * from t where f(url, token="s3cret")',
+  '// this or\ntoken = "s3cret"',
+  'select * from t where password="s3cret"',
+  'select * from t where accessToken="s3cret"',
+  'select * from t where token="s3cret0123456789"',
+  'update t set a = 1, token="s3cret" where id = 1',
+])('a secret stays masked: %s', (script) => {
+  expect(withoutSecrets(script, String, 10_000)).not.toContain('s3cret');
+});
+
 const all = Array.from({ length: 5 }, (_, i) => [i, `a "${i}", b`]);
 const page = (offset: number): DdbValue => ({
   form: 'table',
@@ -175,7 +197,15 @@ test.each([
   ).toBe(`${value}\r\n`);
 });
 
-test('a FLOAT is displayed without spurious digits', () => {
+test('a FLOAT is displayed and exported without spurious digits', () => {
+  const floats = (offset: number): DdbValue => ({
+    form: 'vector',
+    type: 'FLOAT',
+    items: offset ? [] : [Math.fround(10.1)],
+    offset,
+    total: 1,
+  });
+  expect([...csvOf(floats)][1]).toBe('10.1\r\n');
   expect(displayText(Math.fround(10.1), 'FLOAT')).toBe('10.1');
   expect(displayText([Math.fround(12345.67)], 'FLOAT[]')).toBe('[12345.67]');
   expect(displayText(2 ** 40, 'FLOAT')).toBe('1099511627776');

@@ -5,6 +5,7 @@ import { ClusterProgress } from '@/lib/cluster/records/schemas';
 import { outcomeAfter } from '@/lib/core/change-lock';
 import { toAppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -156,6 +157,8 @@ export async function runClusterScript(
     await end('ok');
     return answer;
   } catch (error) {
+    // The statements before the failed one have run.
+    announce(['accounts'], [request.clusterId]);
     await end(
       outcomeAfter(error),
       isDdbError(error, 'DDB-CANCELLED') ? { outcome: error.text } : { code: toAppError(error).code },

@@ -1,7 +1,7 @@
 'use client';
 
-import { useState } from 'react';
 import { DateField } from '@/components/form/date-field';
+import { useFields } from '@/components/form/use-fields';
 import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { useT } from '@/lib/core/i18n/client';
@@ -11,7 +11,8 @@ import { LossTable } from './loss-table';
 export default function DropDialog(props: DialogProps & { before: string }) {
   const t = useT();
   const { clusterId, database, onClose } = props;
-  const [before, setBefore] = useState(props.before);
+  const form = useFields({ before: props.before });
+  const { before } = form.values;
   const input = useSettled({ clusterId, database, before });
   return (
     <OperationDialog
@@ -22,19 +23,18 @@ export default function DropDialog(props: DialogProps & { before: string }) {
       danger
       shownRules={['LOSS-TABLES']}
       onClose={onClose}
+      fields={form}
       form={
         <DateField
+          {...form.field('before')}
           required
           kind="month"
-          field="before"
           className="max-w-md"
-          label={t({ en: 'Drop partitions before', zh: '删除此日期之前的分区' })}
-          help={t({
+          label={{ en: 'Drop partitions before', zh: '删除此日期之前的分区' }}
+          help={{
             en: 'This date and everything after it are kept. So is a partition that reaches into it.',
             zh: '该日期当天及之后的数据都会保留，跨越该日期的分区也会保留。',
-          })}
-          value={before}
-          onChange={setBefore}
+          }}
         />
       }
     >

@@ -1,7 +1,7 @@
 'use client';
 
-import { useState } from 'react';
 import { DateField } from '@/components/form/date-field';
+import { useFields } from '@/components/form/use-fields';
 import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { dayOf } from '@/lib/cluster/time-partitions/spans';
@@ -12,7 +12,8 @@ import type { DialogProps } from './dialog-props';
 export default function ExtendDialog(props: DialogProps & { reach: string | undefined }) {
   const t = useT();
   const { clusterId, database, reach, onClose } = props;
-  const [until, setUntil] = useState('');
+  const form = useFields({ until: '' });
+  const { until } = form.values;
   const input = useSettled({ clusterId, database, ...(until && { until }) });
   return (
     <OperationDialog
@@ -21,18 +22,17 @@ export default function ExtendDialog(props: DialogProps & { reach: string | unde
       title={t({ en: `Extend the time partitions of ${database}`, zh: `扩展 ${database} 的时间分区` })}
       verb={{ en: 'Add the partitions', zh: '添加分区' }}
       onClose={onClose}
+      fields={form}
       form={
         <DateField
+          {...form.field('until')}
           kind="monthEnd"
-          field="until"
           className="max-w-md"
-          label={t({ en: 'Add partitions until', zh: '分区添加至' })}
-          help={t({
+          label={{ en: 'Add partitions until', zh: '分区添加至' }}
+          help={{
             en: `${reach ? `They now reach ${reach}. ` : ''}Leave this empty for a year from today.`,
             zh: `${reach ? `目前已建至 ${reach}。` : ''}留空表示添加至一年后。`,
-          })}
-          value={until}
-          onChange={setUntil}
+          }}
         />
       }
     >

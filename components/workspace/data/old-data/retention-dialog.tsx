@@ -1,9 +1,9 @@
 'use client';
 
-import { useState } from 'react';
+import { NumberField, type TypedNumber } from '@/components/form/number-field';
+import { useFields } from '@/components/form/use-fields';
 import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { TextField } from '@/components/ui/field';
 import { dayOf } from '@/lib/cluster/time-partitions/spans';
 import { useT } from '@/lib/core/i18n/client';
 import type { TimeDatabase } from '@/lib/old-data/ages/types';
@@ -14,32 +14,27 @@ import { retentionWords } from './words';
 export default function RetentionDialog(props: DialogProps & { retention: TimeDatabase['retention'] }) {
   const t = useT();
   const { clusterId, database, retention, onClose } = props;
-  const [text, setText] = useState('');
-  const days = Number(text);
-  const input = useSettled({ clusterId, database, days });
-  const isValid = Number.isSafeInteger(days) && days > 0;
+  const form = useFields<{ days: TypedNumber }>({ days: '' });
+  const { days } = form.values;
+  const input = useSettled({ clusterId, database, days: days as number });
   const present = retentionWords(retention);
   return (
     <OperationDialog
       kind="set-retention"
-      input={isValid ? input : undefined}
+      input={days === '' ? undefined : input}
       title={t({ en: `Set the retention of ${database}`, zh: `设置 ${database} 的保留时间` })}
       verb={{ en: 'Set the retention', zh: '设置保留时间' }}
-      danger={!retention || (isValid && days * 24 < retention.hours)}
+      danger={!retention || (typeof days === 'number' && days * 24 < retention.hours)}
       shownRules={['LOSS-TABLES']}
       onClose={onClose}
+      fields={form}
       form={
-        <TextField
-          field="days"
-          type="number"
-          min={1}
-          step={1}
+        <NumberField
+          {...form.field('days')}
+          required
           className="max-w-md"
-          label={t({ en: 'Days to keep', zh: '保留天数' })}
-          help={t({ en: `Now: ${present.en}.`, zh: `当前：${present.zh}。` })}
-          error={text && !isValid && t({ en: 'Enter a whole number of days.', zh: '请输入正整数。' })}
-          value={text}
-          onChange={(e) => setText(e.target.value)}
+          label={{ en: 'Days to keep', zh: '保留天数' }}
+          help={{ en: `Now: ${present.en}.`, zh: `当前：${present.zh}。` }}
         />
       }
     >

@@ -139,6 +139,7 @@ export const accounts = {
   }),
   reviewDisableAccount: request({
     ...read,
+    subjects: [],
     path: `${accountsPath}/{name}/disable`,
     summary: 'Read what disabling a DolphinDB account would do',
     role: 'administrator',

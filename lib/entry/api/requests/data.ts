@@ -74,6 +74,8 @@ export const data = {
   }),
   getTableFigures: request({
     ...postedRead,
+    // It counts each table's rows, so it is never repeated by itself.
+    subjects: [],
     role: 'viewer',
     input: OfCluster.extend({ tables: z.array(TableRef).min(1).max(50) }),
     run: ({ clusterId, tables }) => figuresOf(clusterId, tables),
@@ -91,6 +93,7 @@ export const data = {
   /** Rows are private data, so this needs the role that runs queries, and writes an audit entry. */
   readFirstRows: request({
     ...postedRead,
+    subjects: [],
     role: 'operator',
     input: OfTable,
     run: ({ clusterId, ...table }, actor, { user }) => firstRows(clusterId, table, user, actor),

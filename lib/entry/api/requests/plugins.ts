@@ -59,6 +59,8 @@ export const plugins = {
   }),
   getPlugins: request({
     method: 'GET',
+    // It reads every host, and an upload changes none of them.
+    subjects: ['config'],
     path: '/clusters/{clusterId}/plugins',
     tag: 'Clusters',
     summary: 'Read the plugins that each node has installed and loaded',

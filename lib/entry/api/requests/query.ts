@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { ownAccountsOf } from '@/lib/cluster/records/query-access';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { download } from '@/lib/core/http/download';
+import type { Subject } from '@/lib/core/subjects';
 import { versionOf } from '@/lib/core/versions';
 import { historyOf } from '@/lib/workspace/query/history';
 import {
@@ -34,7 +35,9 @@ const OfShell = OfCluster.extend({ shellId: z.string() });
 const InShell = OfNode.extend({ shellId: z.string().optional() });
 
 const read = { method: 'GET', role: 'operator' } as const;
-const write = { method: 'POST', role: 'operator' } as const;
+/** Not `data`: each script would make every open Data page scan the nodes' disks again. */
+const subjects: Subject[] = ['accounts'];
+const write = { method: 'POST', role: 'operator', subjects } as const;
 const setting = { path: '/clusters/{clusterId}/query-accounts', tag: 'DolphinDB accounts' } as const;
 
 export const query = {
@@ -117,6 +120,7 @@ export const query = {
   }),
   getResultPoints: request({
     ...read,
+    subjects: [],
     input: OfShell,
     run: ({ shellId }, { userId }) => resultPoints(shellId, userId) ?? null,
   }),
@@ -129,11 +133,13 @@ export const query = {
   }),
   listShellVariables: request({
     ...read,
+    subjects: [],
     input: OfShell,
     run: ({ shellId }, { userId }) => variablesOf(shellId, userId),
   }),
   listPastQueries: request({
     ...read,
+    subjects: ['audit'],
     input: OfCluster,
     run: ({ clusterId }, { userId }) => historyOf(clusterId, userId),
   }),
@@ -144,6 +150,7 @@ export const query = {
   }),
   listNodeFunctions: request({
     ...read,
+    subjects: [],
     input: OfNode,
     run: (node, _, { user }) => functionWords(node, user),
   }),

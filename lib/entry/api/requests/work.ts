@@ -60,6 +60,7 @@ export const work = {
   }),
   getJobOutput: request({
     method: 'GET',
+    subjects: [],
     path: `${path}/output`,
     tag,
     summary: 'Read what a scheduled job printed in its last run',

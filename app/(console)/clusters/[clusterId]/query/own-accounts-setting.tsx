@@ -17,7 +17,6 @@ export async function OwnAccountsSetting({
   const saved = on ? 'own' : operators ? 'operators' : 'shared';
   return (
     <OwnAccountsPanel
-      key={saved}
       clusterId={clusterId}
       saved={saved}
       mayLoosen={user.role === 'administrator'}
