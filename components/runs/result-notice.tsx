@@ -1,7 +1,7 @@
 'use client';
 
-import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
-import { read } from '@/components/form/requests';
+import type { ComponentType, ReactNode } from 'react';
+import { useRequest } from '@/components/form/use-request';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
@@ -23,40 +23,18 @@ interface Props {
   clusterId: string;
   /** Absent if the run ended after the page was rendered. */
   initial?: RunResult | undefined;
-  /** The page has its own buttons for the next step. */
+  /** The page has its own buttons for the next step, and shows what is pending. */
   withoutLinks?: boolean;
   mayOperate?: boolean;
   Dropped?: DroppedView;
 }
 
-const AGAIN_MS = 5000;
-
-function useResult({ runId, initial }: Props): RunResult | undefined {
-  const [result, setResult] = useState(initial);
-  useEffect(() => {
-    if (initial) return;
-    let isCurrent = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const ask = async (): Promise<void> => {
-      const answer = await read('getRunResult', { runId }).catch(() => undefined);
-      if (!isCurrent) return;
-      if (answer) setResult(answer.result);
-      else timer = setTimeout(ask, AGAIN_MS);
-    };
-    void ask();
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  }, [runId, initial]);
-  return result;
-}
-
 /** The end of a run that succeeded: what it achieved, and the next step. */
 export function ResultNotice(props: Props): ReactNode {
-  const { clusterId, withoutLinks, mayOperate = false, Dropped } = props;
+  const { runId, clusterId, initial, withoutLinks, mayOperate = false, Dropped } = props;
   const t = useT();
-  const result = useResult(props);
+  const { data } = useRequest('getRunResult', initial ? undefined : { runId });
+  const result = initial ?? data?.result;
   const tables = useShortList(result?.tables ?? [], { size: 5 });
   if (!result) return null;
   const links = result.links.map(({ path, label }, at) => (
@@ -87,6 +65,9 @@ export function ResultNotice(props: Props): ReactNode {
       {tables.footer}
       {result.dropped && Dropped ? (
         <Dropped clusterId={clusterId} dropped={result.dropped} mayOperate={mayOperate} />
+      ) : null}
+      {result.pending && !withoutLinks ? (
+        <p className="wrap-anywhere font-medium">{t(result.pending)}</p>
       ) : null}
       {result.advice ? <p className="wrap-anywhere">{t(result.advice)}</p> : null}
     </Notice>

@@ -5,6 +5,7 @@ import { useAction } from '@/components/form/use-action';
 import { useStart } from '@/components/operations/review/use-start';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
+import { LeaveLabel } from '@/components/ui/dialog-footer';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunView } from '@/lib/runs/view';
@@ -13,15 +14,15 @@ import { pauseWords } from './pause-words';
 interface Props {
   run: RunView;
   mayOperate: boolean;
-  /** Called when the server has answered a resume. */
-  onResume: () => void;
+  /** The review of a resume may find that the plan no longer holds. */
+  onRefused: () => void;
 }
 
 /** The buttons of a run: pause, resume, cancel, abandon. */
-export function RunActions({ run, mayOperate, onResume }: Props) {
+export function RunActions({ run, mayOperate, onRefused }: Props) {
   const t = useT();
   const [asking, setAsking] = useState<'cancel' | 'abandon'>();
-  const resuming = useStart('resumeFromPage', { answered: onResume });
+  const resuming = useStart('resumeFromPage', { refused: onRefused });
   const pausing = useAction('pauseRun');
   if (!mayOperate) return null;
   const error = resuming.error ?? pausing.error;
@@ -88,35 +89,37 @@ function CancelDialog({ run, onClose }: DialogProps) {
   const pausing = useAction('pauseRun', { done: onClose });
   const error = cancelling.error ?? pausing.error;
   return (
-    <ConfirmDialog
-      kind="primary"
-      open
-      onClose={onClose}
-      onConfirm={() => cancelling.run({ runId: run.id })}
-      busy={cancelling.busy}
-      title={t({ en: 'Cancel this run?', zh: '取消此任务？' })}
-      action={t({ en: 'Cancel run', zh: '取消任务' })}
-    >
-      <p>
-        {run.status === 'paused'
-          ? t({
-              en: 'No step is running at the moment. Cancelling does not undo completed steps, and you can resume the run later.',
-              zh: '当前没有正在执行的步骤。已完成的步骤不会撤销，之后可以继续该任务。',
-            })
-          : t({
-              en: 'Deck will stop the commands running on the hosts, including their child processes. Completed steps are not undone, and you can resume the run later.',
-              zh: '主机上正在执行的命令及其子进程将被终止。已完成的步骤不会撤销，之后可以继续该任务。',
-            })}
-      </p>
-      {run.canWish ? (
-        <div className="mt-3 flex flex-col items-start gap-2">
-          <p>{t(pauseWords(run.kind).safer)}</p>
-          <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, request: 'cancel' })}>
-            {t(pauseWords(run.kind).cancel)}
-          </Button>
-        </div>
-      ) : null}
-      <ErrorNotice error={error} />
-    </ConfirmDialog>
+    <LeaveLabel value={{ en: 'Do not cancel', zh: '不取消' }}>
+      <ConfirmDialog
+        kind="primary"
+        open
+        onClose={onClose}
+        onConfirm={() => cancelling.run({ runId: run.id })}
+        busy={cancelling.busy}
+        title={t({ en: 'Cancel this run?', zh: '取消此任务？' })}
+        action={t({ en: 'Cancel run', zh: '取消任务' })}
+      >
+        <p>
+          {run.status === 'paused'
+            ? t({
+                en: 'No step is running at the moment. Cancelling does not undo completed steps, and you can resume the run later.',
+                zh: '当前没有正在执行的步骤。已完成的步骤不会撤销，之后可以继续该任务。',
+              })
+            : t({
+                en: 'Deck will stop the commands running on the hosts, including their child processes. Completed steps are not undone, and you can resume the run later.',
+                zh: '主机上正在执行的命令及其子进程将被终止。已完成的步骤不会撤销，之后可以继续该任务。',
+              })}
+        </p>
+        {run.canWish ? (
+          <div className="mt-3 flex flex-col items-start gap-2">
+            <p>{t(pauseWords(run.kind).safer)}</p>
+            <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, request: 'cancel' })}>
+              {t(pauseWords(run.kind).cancel)}
+            </Button>
+          </div>
+        ) : null}
+        <ErrorNotice error={error} />
+      </ConfirmDialog>
+    </LeaveLabel>
   );
 }

@@ -1,6 +1,7 @@
 'use client';
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
+import { useRequest } from '@/components/form/use-request';
 import { useWatchedCluster } from '@/components/monitoring/status/use-live';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
@@ -19,12 +20,11 @@ import { RunProgress } from './run-progress';
 import { StoppedNotice } from './stopped-notice';
 import { UndoNotice } from './undo-notice';
 import { useNow } from './use-now';
-import { useRefreshOnEnd } from './use-refresh-on-end';
 import { useRunStream } from './use-run-stream';
-import { useWaysOn } from './use-ways-on';
 import { WaitNotices } from './wait-notices';
 import { activeStatuses } from './words';
 
+const AGAIN_MS = 5000;
 const RunPicture = lazily(() => import('./run-picture'));
 
 interface Props {
@@ -52,17 +52,21 @@ export function RunPage(props: Props): ReactNode {
   const { isPage = false, ownControls, result } = props;
   const t = useT();
   const { run: stored, lines, link, clockSkewMs } = useRunStream(initial);
-  const [resumes, setResumes] = useState(0);
-  const ways = useWaysOn(stored, mayOperate, resumes);
+  const { id: runId, clusterId, status, attempt } = stored;
+  const active = activeStatuses.includes(status);
+  const isStopped = !active && status !== 'succeeded';
+  // Without an answer the page offers Resume, and its review decides.
+  const asking = useRequest('getWaysOn', mayOperate && isStopped ? { runId } : undefined, {
+    queryKey: ['getWaysOn', { runId, clusterId, status, attempt }],
+    gcTime: 0,
+    refetchInterval: ({ state }) => (state.data?.obstacle ? AGAIN_MS : false),
+  });
+  const ways = asking.data;
   const run = { ...stored, canResume: stored.canResume && ways?.canResume !== false };
-  // The review of a resume may find that the plan no longer holds.
-  const active = activeStatuses.includes(run.status);
   const now = useNow(active, Date.parse(initial.serverTime)) - clockSkewMs;
-  const isOfTask = next !== undefined;
   useWatchedCluster(initial.clusterId);
-  useRefreshOnEnd(isOfTask, initial, stored, link);
   // Today's nodes say nothing about a run that was over before the page opened.
-  const [wasOver] = useState(initial.status === 'succeeded' && !isOfTask);
+  const [wasOver] = useState(initial.status === 'succeeded' && next === undefined);
   // The failed step already shows this error, with its host.
   const told = run.stages.some(({ steps }) => steps.some(({ error }) => error?.code === run.error?.code));
   const errorShown = run.error && !told;
@@ -78,7 +82,7 @@ export function RunPage(props: Props): ReactNode {
           <RunActions
             run={{ ...run, canResume: run.canResume && !ownControls }}
             mayOperate={mayOperate}
-            onResume={() => setResumes((count) => count + 1)}
+            onRefused={() => asking.refetch()}
           />
         }
       />
@@ -105,15 +109,13 @@ export function RunPage(props: Props): ReactNode {
             />
           ))
         : null}
-      {run.status === 'succeeded' || active ? null : (
+      {isStopped ? (
         <>
           <StoppedNotice run={run} ways={ways} ownControls={ownControls} />
           {otherwise}
         </>
-      )}
-      {undo && !active && run.status !== 'succeeded' ? (
-        <UndoNotice run={run} undo={undo} mayOperate={mayOperate} />
       ) : null}
+      {undo && isStopped ? <UndoNotice run={run} undo={undo} mayOperate={mayOperate} /> : null}
       <RunProgress run={run} lines={lines} versions={versions} now={now} mayOperate={mayOperate}>
         {layout && !wasOver ? <RunPicture run={run} layout={layout} /> : null}
       </RunProgress>

@@ -1,6 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
+import { useRequest } from '@/components/form/use-request';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useShortList } from '@/components/ui/short-list';
@@ -13,9 +14,18 @@ import { durationOf } from '@/lib/runs/duration';
 import type { RunSummary } from '@/lib/runs/view';
 import { wordsOf } from './words';
 
+const PROGRESS_MS = 2000;
+
 /** Runs in the given order. Omits the cluster name if all belong to one cluster. */
 export function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneCluster?: boolean }): ReactNode {
   const t = useT();
+  // A finished step does not render the page again.
+  const isRunning = runs.some(({ status }) => status === 'running');
+  const { data } = useRequest('listRuns', isRunning ? { status: 'running' } : undefined, {
+    refetchInterval: PROGRESS_MS,
+  });
+  const doneOf = ({ id, done }: RunSummary): number =>
+    Math.max(done, data?.items.find((each) => each.id === id)?.done ?? 0);
   const list = useShortList(runs, {
     search: {
       label: t({ en: 'Search runs', zh: '搜索任务' }),
@@ -48,7 +58,7 @@ export function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneCluster
             </Td>
             {oneCluster ? null : <Td>{run.clusterName}</Td>}
             <Td phone="hidden">
-              {run.done}/{run.total}
+              {doneOf(run)}/{run.total}
             </Td>
             <Td>{t(actorName(run.requestedBy))}</Td>
             <Td>

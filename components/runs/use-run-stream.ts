@@ -5,7 +5,7 @@ import { addressOf } from '@/components/form/requests';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import type { LogLine, RunView } from '@/lib/runs/view';
 
-export type LinkState = 'connecting' | 'live' | 'lost';
+type LinkState = 'connecting' | 'live' | 'lost';
 
 const kept = 5000;
 
@@ -17,7 +17,7 @@ function addLines(before: LogLine[], more: LogLine[]): LogLine[] {
 
 /** Follows a run's event stream, which reconnects and resumes after the last line received. */
 export function useRunStream(initial: RunView) {
-  const [run, setRun] = useState(initial);
+  const [streamed, setRun] = useState(initial);
   const [lines, setLines] = useState<LogLine[]>([]);
   const [link, setLink] = useState<LinkState>('connecting');
   const skew = useRef(0);
@@ -43,5 +43,7 @@ export function useRunStream(initial: RunView) {
     });
     return stream.close;
   }, [initial.id]);
+  // The page may have been rendered again while this stream was down.
+  const run = link === 'live' || streamed.serverTime > initial.serverTime ? streamed : initial;
   return { run, lines, link, clockSkewMs: skew.current };
 }

@@ -125,7 +125,7 @@ test('nor does the confirmation of a resume, which gets the new review', async (
   const { basis } = await reviewOperation(intent, olga);
   await db().cluster.update({ where: { id }, data: { installDir: '/opt/elsewhere' } });
   expect(await outcome(resumeOperation({ ...intent.input, basis }, olga))).toBe('CHANGE-REVIEW-OUTDATED');
-  expect(await startFromPage(intent, { ask: false, basis }, olga)).toMatchObject({ state: 'held' });
+  expect(await startFromPage(intent, { ask: true, basis }, olga)).toMatchObject({ state: 'held' });
   expect(await runs()).toMatchObject([{ attempt: 1 }]);
 });
 
@@ -142,7 +142,7 @@ test.each(['start', 'resume'])(
       verb === 'start' ? restart() : ({ kind: 'resume', input: { runId: await failedRun() } } as const);
     const held = { state: 'held', needsConsent: true, review: { word: 'n1' } };
     const confirm = (seen: Finding[]) =>
-      startFromPage(intent, { ask: false, consent: { accepted: tokensOf(seen), word: 'n1' } }, scene.olga);
+      startFromPage(intent, { ask: true, consent: { accepted: tokensOf(seen), word: 'n1' } }, scene.olga);
     hazards = [missing('n1', '/a', '/b')];
     expect(await startFromPage(intent, { ask: true }, scene.olga)).toMatchObject(held);
     expect(await confirm([missing('n1', '/a')])).toMatchObject(held);

@@ -64,8 +64,8 @@ export const Basis = z
   );
 
 /**
- * A button without a review of its own sets `ask`, and gets the review back if a finding needs a confirmation.
- * If `ask` is true, it also does so instead of a freeze's rejection or a request.
+ * A button without a review of its own sets `ask`, and gets the review back if a finding needs a confirmation,
+ * and instead of a freeze's rejection or a request.
  */
 export const PageOptions = StartOptions.extend({
   ask: z.boolean().optional(),

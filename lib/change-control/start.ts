@@ -32,7 +32,9 @@ export type ControlledReview = Review<unknown> & {
   waivesOn?: string;
 };
 
-export type PageOutcome = Started | { state: 'held'; review: ControlledReview; needsConsent?: true };
+export type PageOutcome =
+  | Started
+  | { state: 'held'; clusterId: string; review: ControlledReview; needsConsent?: true };
 
 export async function reviewSubject(
   subject: ExaminedIntent,
@@ -169,18 +171,19 @@ export async function startFromPage(
   actor: Actor,
 ): Promise<PageOutcome> {
   const subject = await examineIntent(intent, actor);
+  const { clusterId } = subject;
   const { findings, word, summary } = subject.review;
   const isOpen = findings.filter(isQuestion).some((each) => !isCovered(each, consent, word));
   const isUnseen =
     basis === undefined
       ? summary?.handEdits?.some(({ adopted }) => adopted) || findings.some(({ rule }) => rule === ENDS_WORK)
       : basis !== subject.basis;
-  if (ask !== undefined && (isOpen || isUnseen) && !findings.some(forbids))
-    return { state: 'held', review: await reviewSubject(subject, actor), needsConsent: true };
+  if (ask && (isOpen || isUnseen) && !findings.some(forbids))
+    return { state: 'held', clusterId, review: await reviewSubject(subject, actor), needsConsent: true };
   requireCurrent(subject, basis);
   await subject.requireConsent(consent, actor);
   const review = ask && (await reviewSubject(subject, actor));
   if (review && (review.control.approval || freezeAt(review.control.freezes, Date.now())))
-    return { state: 'held', review };
+    return { state: 'held', clusterId, review };
   return start({ intent, subject }, options, actor);
 }

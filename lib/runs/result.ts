@@ -28,6 +28,8 @@ export interface WayBack {
 export interface RunResult {
   text: Text;
   advice?: Text | undefined;
+  /** What it has left for later, such as restarts. */
+  pending?: Text | undefined;
   /** The tables that it restored. `rows` is absent if the run did not record them. */
   tables?: { database: string; name: string; rows?: number | undefined }[];
   /** Where the partitions that it dropped are now. */

@@ -1,20 +1,31 @@
 'use client';
 
 import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
-import { CheckboxField, TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { toggled } from '@/components/ui/toggled';
 import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import { useT } from '@/lib/core/i18n/client';
+import { tooLong } from '@/lib/core/input/words';
+import type { Text } from '@/lib/core/text';
 import type { NodeLaunchView } from '@/lib/operations/launch-commands/view';
 
 const NONE: LaunchCommands = { start: '', stop: '', root: false };
 const MAX_LENGTH = 1000;
+
+/** The review takes the form's place, so its errors would find no field. */
+function faultOf(command: string, other: string): Text | undefined {
+  if (command.length > MAX_LENGTH) return tooLong(MAX_LENGTH);
+  return other && !command
+    ? { en: 'Enter both commands, or neither.', zh: '请同时填写两条命令，或都留空。' }
+    : undefined;
+}
 
 interface Props {
   clusterId: string;
@@ -27,16 +38,19 @@ export function CommandsDialog({ clusterId, node, onClose }: Props) {
   const t = useT();
   const { controllers, rolling } = useCapabilities();
   const { alias, proposal, questions } = node;
-  const [commands, setCommands] = useState(node.commands ?? proposal ?? NONE);
-  const [accepted, setAccepted] = useState(node.accepted);
+  const form = useFields(
+    { ...(node.commands ?? proposal ?? NONE), accepted: node.accepted },
+    { check: ({ start, stop }) => ({ start: faultOf(start, stop), stop: faultOf(stop, start) }) },
+  );
+  const { accepted, ...commands } = form.values;
   const [reviewing, setReviewing] = useState(false);
   const title = t({ en: `Start and stop commands: ${alias}`, zh: `启停命令：${alias}` });
-  const filled = [commands.start, commands.stop].filter((command) => command.trim()).length;
+  const isFilled = Boolean(commands.start || commands.stop);
   if (reviewing)
     return (
       <OperationDialog
         kind="launch-commands"
-        input={{ clusterId, nodes: [{ alias, accepted, ...(filled > 0 && { commands }) }] }}
+        input={{ clusterId, nodes: [{ alias, accepted, ...(isFilled && { commands }) }] }}
         title={title}
         verb={{ en: 'Save', zh: '保存' }}
         onClose={onClose}
@@ -62,16 +76,14 @@ export function CommandsDialog({ clusterId, node, onClose }: Props) {
         }
       />
     );
-  const open = questions.filter(({ watchdog }) => watchdog || filled === 0);
+  const open = questions.filter(({ watchdog }) => watchdog || !isFilled);
   const labels = new Map([
     ...node.accepted.map((key): [string, string] => [key, key]),
     ...open.map(({ key, text }): [string, string] => [key, t(text)]),
   ]);
-  const incomplete =
-    filled === 1 && t({ en: 'Enter both commands, or neither.', zh: '请同时填写两条命令，或都留空。' });
   return (
     <Dialog open wide onClose={onClose} title={title}>
-      <Form onSubmit={() => setReviewing(!incomplete)}>
+      <Form form={form} onSubmit={() => setReviewing(true)}>
         <p>
           {proposal && !node.commands
             ? t({
@@ -84,10 +96,10 @@ export function CommandsDialog({ clusterId, node, onClose }: Props) {
               })}
         </p>
         <TextField
-          field="stop"
+          {...form.field('stop')}
           mono
-          label={t({ en: 'Stop command', zh: '停止命令' })}
-          help={t(
+          label={{ en: 'Stop command', zh: '停止命令' }}
+          help={
             controllers
               ? {
                   en: 'It must send SIGTERM to this node only, and keep it from being restarted. An agent’s data nodes must keep running.',
@@ -96,48 +108,42 @@ export function CommandsDialog({ clusterId, node, onClose }: Props) {
               : {
                   en: 'It must send SIGTERM to this server only, and keep it from being restarted.',
                   zh: '该命令只能向此节点发送 SIGTERM，并阻止其被重新拉起。',
-                },
-          )}
-          maxLength={MAX_LENGTH}
-          value={commands.stop}
-          onChange={(e) => setCommands({ ...commands, stop: e.target.value })}
+                }
+          }
         />
         <TextField
-          field="start"
+          {...form.field('start')}
           mono
-          label={t({ en: 'Start command', zh: '启动命令' })}
-          help={t({
+          label={{ en: 'Start command', zh: '启动命令' }}
+          help={{
             en: 'Everyone who can see this cluster can read the commands. Keep passwords in a script on the host.',
             zh: '所有能查看该集群的用户都能看到这些命令。密码请放在主机上的脚本中。',
-          })}
-          maxLength={MAX_LENGTH}
-          value={commands.start}
-          onChange={(e) => setCommands({ ...commands, start: e.target.value })}
+          }}
         />
-        <CheckboxField checked={commands.root} onChange={(root) => setCommands({ ...commands, root })}>
-          {t({ en: 'Run the commands as root', zh: '以 root 身份执行命令' })}
-        </CheckboxField>
+        <CheckboxField
+          {...form.box('root')}
+          label={{ en: 'Run the commands as root', zh: '以 root 身份执行命令' }}
+        />
         {labels.size > 0 ? (
-          <fieldset className="flex flex-col gap-1">
-            <legend className="mb-1 font-medium">
-              {t({
-                en: 'Tick what is harmless: it neither restarts this node nor stops other nodes with it',
-                zh: '请勾选无影响的项：既不会重新拉起该节点，也不会连带停止其他节点',
-              })}
-            </legend>
+          <FieldGroup
+            {...form.group('accepted')}
+            label={{
+              en: 'Tick what is harmless: it neither restarts this node nor stops other nodes with it',
+              zh: '请勾选无影响的项：既不会重新拉起该节点，也不会连带停止其他节点',
+            }}
+          >
             {[...labels].map(([key, label]) => (
               <CheckboxField
                 key={key}
                 checked={accepted.includes(key)}
-                onChange={() => setAccepted(toggled(accepted, key))}
-              >
-                {label}
-              </CheckboxField>
+                onChange={() => form.set({ accepted: toggled(accepted, key) })}
+                label={label}
+              />
             ))}
-          </fieldset>
+          </FieldGroup>
         ) : null}
         <DialogFooter onClose={onClose}>
-          <Button type="submit" kind="primary" blocked={incomplete || undefined}>
+          <Button type="submit" kind="primary">
             {t({ en: 'Review', zh: '检查' })}
           </Button>
         </DialogFooter>

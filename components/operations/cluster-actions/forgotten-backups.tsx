@@ -6,7 +6,8 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 
-function Losses({ clusterId }: { clusterId: string }) {
+/** What removing a cluster from Deck means for its table backups. */
+export default function ForgottenBackups({ clusterId }: { clusterId: string }) {
   const t = useT();
   const { data, error } = useRequest('getBackupsAtStake', { clusterId }, { gcTime: 0 });
   if (error) return <ErrorNotice error={shownError(error)} />;
@@ -45,9 +46,4 @@ function Losses({ clusterId }: { clusterId: string }) {
       </Notice>
     </div>
   );
-}
-
-/** What removing a cluster from Deck means for its table backups. */
-export default function ForgottenBackups({ clusterId }: { clusterId: string }) {
-  return <Losses clusterId={clusterId} />;
 }

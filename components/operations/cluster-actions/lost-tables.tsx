@@ -18,10 +18,13 @@ interface Props {
   reassures?: boolean;
 }
 
-function Lost({ clusterId, nodes, reassures }: Props) {
+/** Lists the tables that lose their last replica while the nodes are down. */
+export function LostTables({ clusterId, nodes, reassures }: Props) {
   const t = useT();
   const node = nodes.join(', ');
-  const { data: hit, error } = useRequest('listTablesOnlyOn', { clusterId, nodes: nodes.join() });
+  // In a review, the list must not change under a ticked box.
+  const options = reassures ? {} : { meta: { isKept: true }, gcTime: 0, refetchOnReconnect: false };
+  const { data: hit, error } = useRequest('listTablesOnlyOn', { clusterId, nodes: nodes.join() }, options);
   if (!reassures && !hit?.length) return null;
   if (error || !hit)
     return (
@@ -72,9 +75,4 @@ function Lost({ clusterId, nodes, reassures }: Props) {
       </ul>
     </Notice>
   );
-}
-
-/** Lists the tables that lose their last replica while the nodes are down. */
-export function LostTables(props: Props) {
-  return <Lost {...props} />;
 }

@@ -1,10 +1,11 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
+import { useSettled } from '@/components/form/use-settled';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { TextField } from '@/components/ui/field';
+import { FieldGroup, TextField } from '@/components/ui/field';
 import { Radios } from '@/components/ui/radios';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -21,47 +22,36 @@ const ways: Record<Way, Text> = {
 export function RecoverDialog({ clusterId, onClose }: { clusterId: string; onClose: () => void }) {
   const t = useT();
   const { controllers } = useCapabilities();
-  const [from, setFrom] = useState<Way>(controllers ? 'metadata' : 'tables');
-  const [host, setHost] = useState('');
-  const [added, setAdded] = useState('');
+  const form = useFields({ from: (controllers ? 'metadata' : 'tables') as Way, host: '' });
+  const { from } = form.values;
+  const host = useSettled(form.values.host);
   return (
     <OperationDialog
       kind="recover-controller"
-      input={{ clusterId, from, ...(host && { host }) }}
+      input={host === undefined ? undefined : { clusterId, from, ...(host && { host }) }}
       title={t({ en: 'Recover from a lost host', zh: '主机丢失后恢复' })}
       verb={{ en: 'Recover', zh: '恢复' }}
       danger
       onClose={onClose}
+      fields={form}
       form={
         <>
           {controllers ? (
-            <fieldset className="flex flex-col gap-2">
-              <legend className="mb-1 font-medium">{t({ en: 'Recover from', zh: '恢复来源' })}</legend>
-              <Radios name="from" words={ways} value={from} onChange={setFrom} />
-            </fieldset>
+            <FieldGroup {...form.group('from')} label={{ en: 'Recover from', zh: '恢复来源' }}>
+              <Radios name="from" words={ways} value={from} onChange={(next) => form.set({ from: next })} />
+            </FieldGroup>
           ) : null}
           <TextField
-            key={added}
-            defaultValue={added}
-            label={t({ en: 'Spare host', zh: '备用主机' })}
-            help={t({
+            {...form.field('host')}
+            label={{ en: 'Spare host', zh: '备用主机' }}
+            help={{
               en: 'Its name or address on the Hosts page. Leave it empty if the lost host is back at its old address.',
               zh: '填写其在“主机”页中的名称或地址。如果丢失的主机已在原地址重装，请留空。',
-            })}
-            onBlur={(event) => setHost(event.target.value.trim())}
-            onKeyDown={(event) => {
-              // Enter must review the typed host, not start the plan for the previous one.
-              if (event.key !== 'Enter') return;
-              event.preventDefault();
-              setHost(event.currentTarget.value.trim());
             }}
+            // Enter in the name must not start the run.
+            onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
           />
-          <NewHostButton
-            onAdded={([{ name }]) => {
-              setAdded(name);
-              setHost(name);
-            }}
-          />
+          <NewHostButton onAdded={([{ name }]) => form.set({ host: name })} />
         </>
       }
     />

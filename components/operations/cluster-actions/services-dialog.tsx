@@ -1,8 +1,9 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
+import { CheckboxField, FieldGroup } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -52,7 +53,9 @@ interface Props {
 export function ServicesDialog({ clusterId, operation, hosts, onClose }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
-  const [left, setLeft] = useState<string[]>([]);
+  // No value can be wrong.
+  const form = useFields({ left: [] as string[] });
+  const { left } = form.values;
   const hostIds = hosts.map(({ hostId }) => hostId).filter((hostId) => !left.includes(hostId));
   const update = operation === 'update';
   return (
@@ -63,22 +66,25 @@ export function ServicesDialog({ clusterId, operation, hosts, onClose }: Props) 
       verb={unitWords[operation]}
       danger={operation === 'remove'}
       onClose={onClose}
+      fields={form}
       form={
         <>
           <p>{t((controllers ? leads : serverLeads)[operation])}</p>
-          <fieldset className="flex flex-wrap gap-x-4 gap-y-1">
-            <legend className="mb-1 font-medium">{t({ en: 'Hosts', zh: '主机' })}</legend>
+          <FieldGroup
+            {...form.group('left', 'hostIds')}
+            label={{ en: 'Hosts', zh: '主机' }}
+            className="flex flex-wrap gap-x-4 gap-y-1 font-mono text-sm"
+          >
             {hosts.map(({ hostId, address }) => (
-              <label key={hostId} className="flex items-center gap-2 font-mono text-sm">
-                <input
-                  type="checkbox"
-                  checked={!left.includes(hostId)}
-                  onChange={() => setLeft(toggled(left, hostId))}
-                />
-                {address}
-              </label>
+              <CheckboxField
+                key={hostId}
+                small
+                label={address}
+                checked={!left.includes(hostId)}
+                onChange={() => form.set({ left: toggled(left, hostId) })}
+              />
             ))}
-          </fieldset>
+          </FieldGroup>
         </>
       }
     />

@@ -8,12 +8,12 @@ import { useLicenceUpload } from './use-licence-upload';
 
 interface Props {
   licences: LicenceRow[];
-  chosen: string;
-  onChoose: (licenceId: string) => void;
+  value: string;
+  onChange: (licenceId: string) => void;
 }
 
 /** Selects a stored licence or uploads a file. */
-export function ChooseLicence({ licences, chosen, onChoose }: Props) {
+export function ChooseLicence({ licences, value: chosen, onChange: onChoose, ...field }: Props) {
   const t = useT();
   const { button, input, error } = useLicenceUpload(onChoose);
   const known = licences.some(({ id }) => id === chosen);
@@ -21,6 +21,7 @@ export function ChooseLicence({ licences, chosen, onChoose }: Props) {
     <div className="flex flex-col gap-2">
       <div className="flex flex-wrap items-end gap-2">
         <SelectField
+          {...field}
           className="min-w-80"
           label={t({ en: 'New licence', zh: '新的授权许可' })}
           value={known ? chosen : ''}

@@ -24,7 +24,6 @@ interface Props {
   clusterId: string;
   mayOperate: boolean;
   licences: LicenceRow[];
-  /** Returns the id of the stored licence. */
 }
 
 /** A cluster's licences: those loaded by nodes, those stored on hosts, and their replacement. */

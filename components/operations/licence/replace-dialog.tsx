@@ -1,11 +1,11 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
+import { FieldGroup } from '@/components/ui/field';
 import { Radios } from '@/components/ui/radios';
 import { useT } from '@/lib/core/i18n/client';
 import type { LicenceRow } from '@/lib/inventory/licences/licences';
-import type { InputOf } from '@/lib/registry/kinds';
 import { ChooseLicence } from './choose-licence';
 import { CompareTerms } from './compare-terms';
 import { Prediction } from './prediction';
@@ -33,27 +33,37 @@ const restarts = {
 /** Selects a licence, shows how each node would handle it, and starts the run. Mount it to open it. */
 export function ReplaceDialog({ clusterId, licences, initial, onClose }: Props) {
   const t = useT();
-  const [licenceId, setLicenceId] = useState(initial);
-  const [restart, setRestart] = useState<InputOf<'licence'>['restart']>('rolling');
+  // No value can be wrong.
+  const form = useFields({ licenceId: initial, restart: 'rolling' as keyof typeof restarts });
+  const { licenceId, restart } = form.values;
   return (
     <OperationDialog
       kind="licence"
       input={licenceId ? { clusterId, licenceId, restart } : undefined}
       title={t({ en: 'Replace the licence', zh: '更换授权许可' })}
       verb={{ en: 'Replace', zh: '更换' }}
-      form={<ChooseLicence licences={licences} chosen={licenceId} onChoose={setLicenceId} />}
+      fields={form}
+      form={(shown) => (
+        <>
+          <ChooseLicence licences={licences} {...form.field('licenceId')} />
+          {shown?.canRoll && shown.prediction.nodes.some(({ way }) => way === 'restart') ? (
+            <FieldGroup {...form.group('restart')} label={{ en: 'Restart', zh: '重启方式' }}>
+              <Radios
+                name="restart"
+                words={restarts}
+                value={restart}
+                onChange={(next) => form.set({ restart: next })}
+              />
+            </FieldGroup>
+          ) : null}
+        </>
+      )}
       onClose={onClose}
     >
-      {({ candidate, running, prediction, canRoll }) => (
+      {({ candidate, running, prediction }) => (
         <>
           <CompareTerms candidate={candidate} {...(running && { running })} />
           <Prediction nodes={prediction.nodes} />
-          {canRoll && prediction.nodes.some(({ way }) => way === 'restart') ? (
-            <fieldset className="flex flex-col gap-1">
-              <legend className="mb-1 font-medium">{t({ en: 'Restart', zh: '重启方式' })}</legend>
-              <Radios name="restart" words={restarts} value={restart} onChange={setRestart} />
-            </fieldset>
-          ) : null}
         </>
       )}
     </OperationDialog>

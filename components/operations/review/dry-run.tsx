@@ -1,12 +1,11 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { shownError, useCheck } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { InputOf } from '@/lib/entry/api/requests';
-import type { PlanPreview } from '@/lib/runs/outline-view';
 import { Checks, StagePanel } from './stage-panel';
 
 type Name = 'dryRunOperation' | 'dryRunRequest';
@@ -21,18 +20,18 @@ interface Props<N extends Name> {
 /** Runs a dry run on demand and shows what each step would do. */
 export function DryRun<N extends Name>({ name, input, tools }: Props<N>) {
   const t = useT();
-  const [seen, setSeen] = useState<PlanPreview>();
-  const { run, busy, error } = useAction<Name>(name, { done: setSeen });
+  const [isAsked, setAsked] = useState(false);
+  const { data: seen, error, isFetching, refetch } = useCheck<Name>(name, isAsked ? input : undefined);
   return (
     <>
       <div className="flex flex-wrap items-center gap-2">
-        <Button small busy={busy} onClick={() => run(input)}>
+        <Button small busy={isFetching} onClick={() => (isAsked ? refetch() : setAsked(true))}>
           {t({ en: 'Dry run', zh: '试运行' })}
         </Button>
         {tools}
       </div>
       <div className="flex min-w-0 basis-full flex-col gap-3 empty:hidden">
-        <ErrorNotice error={error} />
+        <ErrorNotice error={error ? shownError(error) : undefined} />
         {seen?.stages.map(({ key, title }) => (
           <StagePanel
             key={key}

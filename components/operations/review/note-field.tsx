@@ -1,14 +1,9 @@
 'use client';
 
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { TextField } from '@/components/ui/field';
-import { useT } from '@/lib/core/i18n/client';
 
-interface Props {
-  value: string;
-  onChange: (note: string) => void;
-  needsApproval?: boolean;
-}
+type Props = Omit<ComponentProps<typeof TextField>, 'label'> & { needsApproval?: boolean };
 
 const forApprover = {
   en: 'A second user must approve this run before it starts, and sees your note.',
@@ -16,18 +11,14 @@ const forApprover = {
 };
 
 /** A review's one note, which goes into the audit log. */
-export function NoteField({ value, onChange, needsApproval }: Props): ReactNode {
-  const t = useT();
+export function NoteField({ needsApproval, ...field }: Props): ReactNode {
   return (
     <TextField
-      label={t({ en: 'Note or ticket (optional)', zh: '备注或工单号（可选）' })}
-      help={needsApproval ? t(forApprover) : undefined}
+      label={{ en: 'Note or ticket (optional)', zh: '备注或工单号（可选）' }}
+      help={needsApproval ? forApprover : undefined}
       // Enter in a note must not start the run.
       onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
-      maxLength={1000}
-      field="note"
-      value={value}
-      onChange={({ target }) => onChange(target.value)}
+      {...field}
     />
   );
 }

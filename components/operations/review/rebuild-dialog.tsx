@@ -1,7 +1,7 @@
 'use client';
 
-import { useState } from 'react';
-import { SelectField } from '@/components/ui/field';
+import { useFields } from '@/components/form/use-fields';
+import { Options, SelectField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import { OperationDialog } from './operation-dialog';
 
@@ -14,24 +14,24 @@ interface Props {
 
 export default function RebuildDialog({ clusterId, hosts, onClose }: Props) {
   const t = useT();
-  const [host, setHost] = useState(hosts.length === 1 ? hosts[0] : '');
+  // No value can be wrong.
+  const form = useFields({ host: hosts.length === 1 ? hosts[0] : '' });
+  const { host } = form.values;
   return (
     <OperationDialog
       kind="rebuild-host"
       input={host ? { clusterId, host } : undefined}
       title={t({ en: 'Rebuild the host', zh: '重建主机' })}
       verb={{ en: 'Rebuild', zh: '重建' }}
+      fields={form}
       form={
         <SelectField
-          label={t({ en: 'Host that lost its files', zh: '丢失文件的主机' })}
+          label={{ en: 'Host that lost its files', zh: '丢失文件的主机' }}
           className="w-72"
-          value={host}
-          onChange={(e) => setHost(e.target.value)}
+          {...form.field('host')}
         >
           {host ? null : <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>}
-          {hosts.map((address) => (
-            <option key={address}>{address}</option>
-          ))}
+          <Options of={hosts} />
         </SelectField>
       }
       onClose={onClose}

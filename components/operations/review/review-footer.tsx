@@ -11,6 +11,8 @@ interface Props extends ComponentProps<typeof DialogFooter> {
   /** Absent while the review is blocked or asks for no consent. */
   asking: ComponentProps<typeof Confirmation> | false | undefined;
   timing: ComponentProps<typeof StartFields> | false | undefined;
+  /** An `OutdatedReview`. */
+  outdated?: ReactNode;
 }
 
 const isTall = (): boolean => window.matchMedia('(width >= 48rem) and (height >= 44rem)').matches;
@@ -21,7 +23,7 @@ function onResize(changed: () => void): () => void {
 }
 
 /** Why and when the run starts, then the confirmation and the buttons, which stay in sight while the review scrolls. */
-export function ReviewFooter({ asking, timing, ...footer }: Props): ReactNode {
+export function ReviewFooter({ asking, timing, outdated, ...footer }: Props): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const own = ref.current;
@@ -41,8 +43,11 @@ export function ReviewFooter({ asking, timing, ...footer }: Props): ReactNode {
     <>
       {timing ? (
         <NoteField
-          value={timing.terms.note}
-          onChange={(note) => timing.onChange({ ...timing.terms, note })}
+          {...timing.form.group('terms.note', 'note')}
+          value={timing.form.values.terms.note}
+          onChange={({ target }) =>
+            timing.form.set({ terms: { ...timing.form.values.terms, note: target.value } })
+          }
           needsApproval={timing.control.approval}
         />
       ) : null}
@@ -53,9 +58,10 @@ export function ReviewFooter({ asking, timing, ...footer }: Props): ReactNode {
       >
         <HazardReminder />
         <div className="flex flex-col gap-2 px-4 py-3">
+          {outdated}
           {timing && isPinned ? <StartFields {...timing} /> : null}
           {asking ? <Confirmation {...asking} /> : null}
-          <DialogFooter {...footer} aside={timing && <ChooseTime {...timing} />} />
+          <DialogFooter {...footer} aside={timing && <ChooseTime form={timing.form} />} />
         </div>
       </div>
     </>

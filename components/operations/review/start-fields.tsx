@@ -10,13 +10,12 @@ import type { Freeze } from '@/lib/change-control/calendar';
 import type { Control } from '@/lib/change-control/schemas';
 import { aheadText } from '@/lib/change-control/words';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { type CheckedTerms, fieldValue, type Terms } from './start-terms';
+import { type CheckedTerms, fieldValue, type Terms, type TermsForm } from './start-terms';
 
 interface Props {
   control: Control;
-  terms: Terms;
+  form: TermsForm;
   verdict: CheckedTerms;
-  onChange: (terms: Terms) => void;
 }
 
 const HOUR_MS = 3_600_000;
@@ -56,7 +55,8 @@ function AheadNotice({ freeze, control }: { freeze: Freeze; control: Control }) 
 }
 
 /** Opens the field for the start time. */
-export function ChooseTime({ terms, onChange }: Pick<Props, 'terms' | 'onChange'>): ReactNode {
+export function ChooseTime({ form }: Pick<Props, 'form'>): ReactNode {
+  const { terms } = form.values;
   const t = useT();
   const zone = useZone();
   if (terms.when !== undefined) return null;
@@ -64,7 +64,7 @@ export function ChooseTime({ terms, onChange }: Pick<Props, 'terms' | 'onChange'
     <Button
       small
       className="w-fit"
-      onClick={() => onChange({ ...terms, when: fieldValue(Date.now() + HOUR_MS, zone) })}
+      onClick={() => form.set({ terms: { ...terms, when: fieldValue(Date.now() + HOUR_MS, zone) } })}
     >
       {t({ en: 'Choose a time…', zh: '选择时间…' })}
     </Button>
@@ -72,10 +72,13 @@ export function ChooseTime({ terms, onChange }: Pick<Props, 'terms' | 'onChange'
 }
 
 /** When a run starts: freezes, the start time and an administrator's override. */
-export function StartFields({ control, terms, verdict: { freeze, ahead }, onChange }: Props) {
+export function StartFields({ control, form, verdict: { freeze, ahead, options, why } }: Props): ReactNode {
   const t = useT();
   const zone = useZone();
-  const startAt = (at: number) => onChange({ ...terms, when: fieldValue(at, zone) });
+  const { terms } = form.values;
+  const change = (part: Partial<Terms>): void => form.set({ terms: { ...terms, ...part } });
+  const startAt = (at: number) => change({ when: fieldValue(at, zone) });
+  const when = form.group('terms.when', 'startAt');
   return (
     <>
       {freeze ? <FrozenNotice freeze={freeze} onPostpone={startAt} /> : null}
@@ -84,31 +87,31 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
         <div className="flex items-start gap-2">
           <DateField
             kind="moment"
-            field="startAt"
-            label={t({ en: `Start time (${zone})`, zh: `开始时间（${zone}）` })}
-            help={t({
+            {...when}
+            error={when.error ?? (options.startAt ? undefined : why)}
+            label={{ en: `Start time (${zone})`, zh: `开始时间（${zone}）` }}
+            help={{
               en: 'Deck repeats all checks at the scheduled start time.',
               zh: '届时 Deck 会重新执行全部检查。',
-            })}
+            }}
             value={terms.when}
-            onChange={(when) => onChange({ ...terms, when })}
+            onChange={(next) => change({ when: next })}
           />
-          <Button className="mt-7" onClick={() => onChange({ ...terms, when: undefined })}>
+          <Button className="mt-7" onClick={() => change({ when: undefined })}>
             {t({ en: 'Clear the time', zh: '清除时间' })}
           </Button>
         </div>
       )}
       {freeze && control.mayOverride ? (
         <TextField
-          label={t({ en: 'Reason to override the freeze', zh: '在冻结期内强制执行的原因' })}
-          help={t({
+          label={{ en: 'Reason to override the freeze', zh: '在冻结期内强制执行的原因' }}
+          help={{
             en: 'Deck writes your reason for overriding the change freeze to the audit log and sends the reason to the alert channels.',
             zh: '原因将写入审计日志，并发送到告警渠道。',
-          })}
-          maxLength={500}
-          field="overrideReason"
+          }}
+          {...form.group('terms.reason', 'overrideReason')}
           value={terms.reason}
-          onChange={({ target }) => onChange({ ...terms, reason: target.value })}
+          onChange={({ target }) => change({ reason: target.value })}
         />
       ) : null}
     </>

@@ -1,14 +1,25 @@
 import { type Freeze, freezeAt } from '@/lib/change-control/calendar';
 import type { Control, StartOptions } from '@/lib/change-control/schemas';
 import { instantsOf, wallTime } from '@/lib/core/format/wall-time';
+import { isoDate } from '@/lib/core/input/typed-date';
 import type { Text } from '@/lib/core/text';
 
 /** What the user has entered about when and why a run starts. */
 export interface Terms {
-  /** The value of a `datetime-local` field, in the user's time zone. Absent: as soon as possible. */
+  /** The value of a `DateField`, in the user's time zone. Absent: as soon as possible. */
   when?: string | undefined;
   reason: string;
   note: string;
+}
+
+/** A form that has the terms among its values. */
+export interface TermsForm {
+  values: { terms: Terms };
+  set(change: { terms: Terms }): void;
+  group(
+    name: `terms.${keyof Terms}`,
+    sentAs: string,
+  ): { name: string; field: string; error: string | undefined };
 }
 
 export const noTerms: Terms = { reason: '', note: '' };
@@ -43,9 +54,9 @@ export function checkTerms(
   zone: string,
   earliest = 0,
 ): CheckedTerms {
-  const wall = Date.parse(`${when}Z`);
+  const wall = when && isoDate(when, 'moment');
   // The later of two equal wall times, so that the end of a freeze is never taken for a moment within it.
-  const chosen = Number.isNaN(wall) ? undefined : instantsOf(wall, zone).last;
+  const chosen = wall ? instantsOf(Date.parse(`${wall}Z`), zone).last : undefined;
   if (when !== undefined && (chosen ?? 0) <= Date.now())
     return { options: {}, why: { en: 'Enter a start time in the future.', zh: '请输入将来的开始时间。' } };
   const at = chosen ?? Math.max(earliest, Date.now());

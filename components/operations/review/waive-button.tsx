@@ -2,8 +2,7 @@
 
 import { type ReactNode, type SyntheticEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { orRequest } from '@/components/form/or-request';
-import { send, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -26,16 +25,13 @@ type DialogProps = Props & { onClose: () => void };
 
 function WaiveDialog({ clusterId, check, onWaived, resumes, onClose }: DialogProps): ReactNode {
   const t = useT();
-  const { run, busy, error } = useAction(
-    orRequest((input: WaiveInput) => send('waiveCheck', input)),
-    {
-      success: { en: `The check “${check}” is waived.`, zh: `已豁免“${check}”检查。` },
-      done() {
-        onClose();
-        onWaived(check);
-      },
+  const { run, busy, error } = useAction('waiveCheck', {
+    success: { en: `The check “${check}” is waived.`, zh: `已豁免“${check}”检查。` },
+    done() {
+      onClose();
+      onWaived(check);
     },
-  );
+  });
   return (
     <ConfirmDialog
       open

@@ -1,6 +1,6 @@
 'use client';
 
-import { useState } from 'react';
+import { useFields } from '@/components/form/use-fields';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { CheckboxField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
@@ -27,7 +27,9 @@ interface Props {
  */
 export function RollbackDialog({ which, upgrade, onClose }: Props) {
   const t = useT();
-  const [keepMetadata, setKeepMetadata] = useState(true);
+  // No value can be wrong.
+  const form = useFields({ keepMetadata: true });
+  const { keepMetadata } = form.values;
   const hasChoice = upgrade.rolling && upgrade.replaced;
   return (
     <OperationDialog
@@ -37,9 +39,10 @@ export function RollbackDialog({ which, upgrade, onClose }: Props) {
       verb={{ en: 'Roll back', zh: '回退' }}
       onClose={onClose}
       details={() => <p>{t(hasChoice && keepMetadata ? metadataKept : metadataPutBack)}</p>}
+      fields={form}
       form={
         hasChoice && (
-          <CheckboxField checked={keepMetadata} onChange={setKeepMetadata}>
+          <CheckboxField {...form.box('keepMetadata')}>
             <span>
               {t({ en: 'Keep the current metadata. ', zh: '保留当前元数据。' })}
               <span className="text-muted">

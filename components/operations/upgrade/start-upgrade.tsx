@@ -1,7 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { type ComponentProps, useState, useTransition } from 'react';
+import { type ComponentProps, useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Button } from '@/components/ui/button';
@@ -69,7 +69,6 @@ export function StartUpgrade({ view, mayOperate, sources }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const router = useRouter();
-  const [isLoading, load] = useTransition();
   const [picked, setPicked] = useState<{ id?: string; method?: UpgradeMethod; wantsToAdd?: true }>({});
   /** How many times this selection has been checked. */
   const [checks, setChecks] = useState(0);
@@ -78,7 +77,10 @@ export function StartUpgrade({ view, mayOperate, sources }: Props) {
     ? fitting.find(({ id }) => id === picked.id)
     : fitting.find(({ failure }) => !failure);
   const title = t({ en: `Upgrade from ${view.current}`, zh: `从 ${view.current} 升级` });
-  const pick = (id?: string) => setPicked({ id });
+  const pick = (id?: string): void => {
+    setPicked({ id });
+    setChecks(0);
+  };
   if (fitting.length === 0 || (picked.id && !chosen) || picked.wantsToAdd)
     return (
       <Panel
@@ -94,14 +96,8 @@ export function StartUpgrade({ view, mayOperate, sources }: Props) {
         <NewerPackage
           view={view}
           sources={sources}
-          isUnfit={Boolean(picked.id) && !chosen && !isLoading}
-          done={(id) =>
-            load(() => {
-              pick(id);
-              setChecks(0);
-              router.refresh();
-            })
-          }
+          isUnfit={view.packages.some(({ id, fits }) => id === picked.id && !fits)}
+          done={pick}
         />
       </Panel>
     );

@@ -1,5 +1,6 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { dequal } from 'dequal';
 import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
@@ -9,6 +10,7 @@ import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { unparsedLines } from '@/lib/core/topology/unparsed';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { stepsOf } from '@/lib/runs/find-steps';
@@ -173,13 +175,15 @@ async function isBusy(clusterId: string): Promise<boolean> {
 }
 
 async function store(clusterId: string, { items, problems, unread }: Compared): Promise<void> {
-  await db().$transaction(async (tx) => {
+  const isSame = await db().$transaction(async (tx) => {
     const row = await tx.configDrift.findUnique({ where: { clusterId } });
     const before = (row?.items ?? []) as unknown as DriftItem[];
     const kept = [...before.filter(({ key }) => unread.has(key)), ...keepIgnored(before, items)];
     const data = { checkedAt: new Date(), items: json(kept), problems: json(problems) };
     await tx.configDrift.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
+    return dequal(before, JSON.parse(JSON.stringify(kept)));
   });
+  if (!isSame) announce(['config'], [clusterId]);
 }
 
 /** Ignores entries until their value changes, and records who decided it. With `ignored` false, shows them again. */

@@ -1,4 +1,5 @@
 import 'server-only';
+import { dequal } from 'dequal';
 import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
@@ -68,7 +69,7 @@ export async function settleMarks(clusterId: string, nodes: NodeArgs[]): Promise
   });
   const revisions = rows.map(revisionOf);
   const overrides = await readOverrides(nodes);
-  const evaluate = async ({ alias, startedWith, revision }: (typeof marks)[number]) => {
+  const evaluate = async ({ alias, startedWith, revision, open: before }: (typeof marks)[number]) => {
     const node = nodes.find((each) => each.alias === alias);
     const since = revisions.filter(({ number }) => number >= (startedWith ?? 0));
     // If that revision is no longer stored, there is nothing to compare with.
@@ -79,7 +80,9 @@ export async function settleMarks(clusterId: string, nodes: NodeArgs[]): Promise
     // Keep the mark if a newer revision has set it again.
     const where = { clusterId, alias, revision };
     if (open.length === 0) await db().restartMark.deleteMany({ where });
-    else await db().restartMark.updateMany({ where, data: { open: json(open) } });
+    // A write outdates open reviews.
+    else if (!dequal(before, JSON.parse(JSON.stringify(open))))
+      await db().restartMark.updateMany({ where, data: { open: json(open) } });
   };
   await pMap(marks, evaluate, { concurrency: PARALLEL });
 }

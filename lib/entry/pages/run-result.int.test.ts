@@ -1,5 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
+import { markForRestart } from '@/lib/cluster/revisions/record';
 import { noteAmount } from '@/lib/old-data/drop/kept';
 import { db } from '@/lib/platform/db/client';
 import { declarations, operations } from '@/lib/registry/kinds';
@@ -39,6 +40,28 @@ test('every operation has a result and a next step, also if its run stored no fa
 
 test('a run that failed has no result', async () => {
   expect(await resultOfRun({ ...(await succeeded('start')), status: 'failed' })).toBeUndefined();
+});
+
+test('a result names the restarts that its run has left, until they are done', async () => {
+  const run = await succeeded('setup');
+  const { id: runId, clusterId } = run;
+  const empty = { documents: [], changes: [], restart: [] };
+  await db().configRevision.create({
+    data: { ...empty, clusterId, runId, number: 2, kind: 'setup', status: 'applied', author: 'anna' },
+  });
+  await markForRestart(db(), clusterId, 1, ['datanode1']);
+  await markForRestart(db(), clusterId, 2, ['controller1', 'controller2']);
+  expect((await resultOfRun(run))?.pending?.en).toBe(
+    'These nodes still need a restart: controller1, controller2.',
+  );
+  await db().restartMark.deleteMany({ where: { clusterId, revision: 2 } });
+  expect((await resultOfRun(run))?.pending).toBeUndefined();
+});
+
+test('a result names the hosts that its run skipped', async () => {
+  const args = { operation: 'licence', hosts: [{ id: 'h', address: '10.0.0.3', input: {} }] };
+  const result = await resultOfRun(await succeeded('licence', 'note-skipped', args));
+  expect(result?.pending?.en).toBe('The run left out these hosts: 10.0.0.3.');
 });
 
 test('a restore names its tables, and their rows only if it has verified them', async () => {

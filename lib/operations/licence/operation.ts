@@ -10,8 +10,9 @@ import { candidateTerms, commonTerms, type LicenceTerms } from '@/lib/inventory/
 import { licenceContent } from '@/lib/operations/shared/sources';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
+import { stepsOf } from '@/lib/runs/find-steps';
 import type { PlanSummary } from '@/lib/runs/outline-view';
-import { to } from '@/lib/runs/result';
+import { type DescribeResult, to } from '@/lib/runs/result';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { electionRefusals } from '@/lib/safety/skipped-hosts/findings';
 import { aliasesOn, type SkippedHost, skippedStages } from '@/lib/safety/skipped-hosts/skip';
@@ -156,6 +157,17 @@ const mayNotStart: Partial<PlanSummary> = {
   },
 };
 
+const describe: DescribeResult = async (run) => {
+  const asleep = stepsOf(run.plan, verifyLicences, { skipInvalid: true }).flatMap(({ args }) => args.asleep);
+  if (asleep.length === 0) return undefined;
+  return {
+    pending: {
+      en: `These nodes were not running, and load it at their next start: ${asleep.join(', ')}.`,
+      zh: `以下节点当时未运行，将在下次启动时加载：${asleep.join('、')}。`,
+    },
+  };
+};
+
 /** Replaces the licence of a cluster: online where nodes support it, otherwise with a restart. */
 export const licence: Operation<Input, Facts, Shown> = {
   kind: 'licence',
@@ -173,7 +185,11 @@ export const licence: Operation<Input, Facts, Shown> = {
     },
   },
   clientEffect: 'from-plan',
-  result: { text: { en: 'The licence file is replaced.', zh: '授权文件已替换。' }, links: [to.licence] },
+  result: {
+    text: { en: 'The licence file is replaced.', zh: '授权文件已替换。' },
+    links: [to.licence],
+    describe,
+  },
   family: 'licence',
   actions: [inspectLicence, replaceLicence, updateLicences, verifyLicences, recordLicence],
   input: Input,

@@ -6,8 +6,8 @@ import { codeIsNotEnough, sentences } from './words';
 
 /** A question’s own remedy is only advice. This says how to confirm. */
 const reviewAgain = {
-  en: 'Review the operation again and confirm it. In the API, send `consent`. On the command line, use --yes or --confirm, and --accept for each hazard.',
-  zh: '请重新检查并确认该操作。通过 API 调用时请提供 `consent`；在命令行中请使用 --yes 或 --confirm，并用 --accept 逐项接受风险。',
+  en: 'Review the operation again and confirm it. In the API, send `consent`.',
+  zh: '请重新检查并确认该操作。通过 API 调用时请提供 `consent`。',
 };
 
 /** Refuses a confirmation of other facts. The code stays the finding's, which scripts rely on. */

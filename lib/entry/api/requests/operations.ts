@@ -2,6 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { Basis, Consent, PageOptions, StartOptions } from '@/lib/change-control/schemas';
 import { reviewOperation, startFromPage, startOperation } from '@/lib/change-control/start';
+import type { Subject } from '@/lib/core/subjects';
 import type { SetupInput } from '@/lib/operations/nodes/schemas';
 import { dryRun, type Operation } from '@/lib/operations/operation';
 import { consoleReview } from '@/lib/operations/review/console-word';
@@ -23,8 +24,15 @@ const Asked = z.object({ kind: z.enum(kinds), input: z.looseObject({ clusterId: 
 type Asked = z.infer<typeof Asked>;
 
 const reading = { method: 'POST', role: 'operator', exempt: 'reads', reviews: 'run.create' } as const;
-/** The rules of every request that starts a run through change control. */
-export const starting = { ...reading, exempt: 'request', audit: 'run.create' } as const;
+/** The rules of every review in the console, which a change of these subjects outdates. */
+export const reviewing = { ...reading, subjects: ['runs', 'config', 'clusters', 'approvals'] as Subject[] };
+/** The rules of every request that starts a run through change control. One that is held back changes nothing. */
+export const starting = {
+  ...reading,
+  exempt: 'request',
+  audit: 'run.create',
+  subjects: [] as Subject[],
+} as const;
 const on = ({ input }: Asked): string => input.clusterId;
 
 /** The path names the cluster, and the role is checked on that one. So the input must not name another. */
@@ -85,7 +93,7 @@ export const operations = {
     },
   }),
   reviewOperation: request({
-    ...reading,
+    ...reviewing,
     on,
     input: Asked,
     run: async (asked, actor) => consoleReview(asked, await reviewOperation(asked, actor)),

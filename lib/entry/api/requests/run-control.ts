@@ -9,7 +9,7 @@ import { skipWait } from '@/lib/runs/skip-wait';
 import { request } from '../request';
 import { Started } from '../schemas';
 import { Review, reviewBody } from './operation-schemas';
-import { starting } from './operations';
+import { reviewing, starting } from './operations';
 import { Run } from './run-schemas';
 import { runView } from './runs';
 
@@ -24,17 +24,17 @@ const act = {
 
 export const runControl = {
   reviewResume: request({
-    ...onRun,
+    ...reviewing,
+    tag: 'Runs',
     path: '/runs/{runId}/resume/review',
     summary: 'Review the remaining steps of a run before you resume it',
     description:
       'Checks the cluster, then returns the remaining steps and the problems that nobody has accepted for this run. This call changes nothing.',
-    exempt: 'reads',
     reviews: 'run.resume',
     input: StartOptions.pick({ startAt: true }),
     output: Review,
-    run: async ({ runId, startAt }, actor) =>
-      reviewBody(await reviewOperation({ kind: 'resume', input: { runId }, startAt }, actor)),
+    run: ({ runId, startAt }, actor) => reviewOperation({ kind: 'resume', input: { runId }, startAt }, actor),
+    forApi: reviewBody,
   }),
   resumeRun: request({
     ...resuming,

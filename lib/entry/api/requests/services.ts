@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { PageOptions, StartOptions } from '@/lib/change-control/schemas';
-import { startFromPage, startOperation } from '@/lib/change-control/start';
+import { reviewOperation, startFromPage, startOperation } from '@/lib/change-control/start';
 import { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { launchView } from '@/lib/operations/launch-commands/view';
@@ -13,7 +13,7 @@ import {
 import { clusterServices } from '@/lib/operations/services/services';
 import { request } from '../request';
 import { Problem, Started, Text } from '../schemas';
-import { starting } from './operations';
+import { reviewing, starting } from './operations';
 
 const OnHost = z.object({
   hostId: z.string(),
@@ -45,6 +45,8 @@ const Launch = OnHost.extend({
     .describe('What may restart the node. Answer them with the `launch-commands` operation.'),
   accepted: z.array(z.string()).describe('The keys of the questions that an administrator has accepted.'),
 });
+
+const AutoRestart = z.object({ clusterId: z.string().max(64), on: z.boolean() });
 
 const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
 
@@ -100,10 +102,16 @@ export const services = {
         );
       }),
   }),
+  reviewAutoRestart: request({
+    ...reviewing,
+    input: AutoRestart,
+    run: async ({ clusterId, on }, actor) =>
+      reviewOperation({ kind: 'configure', input: await autoRestartChange(clusterId, on) }, actor),
+  }),
   /** A button has shown no review, so it gets one back if the change needs an answer. */
   setAutoRestartFromPage: request({
     ...starting,
-    input: PageOptions.extend({ clusterId: z.string().max(64), on: z.boolean() }),
+    input: PageOptions.extend(AutoRestart.shape),
     run: async ({ clusterId, on, ...options }, actor) =>
       startFromPage({ kind: 'configure', input: await autoRestartChange(clusterId, on) }, options, actor),
   }),

@@ -7,8 +7,8 @@ import type { Rows, Tables } from './tables';
 /** A table that is not listed is shown on no page, or changes too often for pages to follow it. */
 const TABLES: Partial<Record<Subject, Prisma.ModelName[]>> = {
   clusters: ['Cluster', 'ClusterHost', 'Installation', 'NodeCertificate', 'RejectedLogin', 'ServerMove'],
-  runs: ['Run', 'Upgrade', 'CompatibilityCheck', 'CheckWaiver'],
-  config: ['ConfigRevision', 'RestartMark', 'ConfigDrift'],
+  runs: ['Run', 'Upgrade', 'CheckWaiver'],
+  config: ['ConfigRevision', 'RestartMark'],
   backups: [
     'Backup',
     'BackupPolicy',
@@ -18,7 +18,16 @@ const TABLES: Partial<Record<Subject, Prisma.ModelName[]>> = {
     'OffsiteCopy',
     'OffsiteAttempt',
   ],
-  health: ['Inspection', 'AcceptedRisk', 'ReportSchedule', 'HealthReport', 'StackTrace'],
+  // Reviews and idle checks write the first two, which must not outdate an open review.
+  health: [
+    'CompatibilityCheck',
+    'ConfigDrift',
+    'Inspection',
+    'AcceptedRisk',
+    'ReportSchedule',
+    'HealthReport',
+    'StackTrace',
+  ],
   alerts: [
     'Alert',
     'AlertIncident',
