@@ -16,7 +16,6 @@ export const fieldOf: Record<string, string> = {
   'OFFSITE-ENCRYPTION-FIXED': 'encryptionKey',
   'OFFSITE-ENCRYPTION-KEY': 'encryptionKey',
   'OFFSITE-KEY': 'secretKey',
-  'OFFSITE-LOCATION': 'location',
   'OFFSITE-NAME': 'name',
   'PASSWORD-WRONG': 'current',
   'REPORT-CHANNEL': 'channelIds',

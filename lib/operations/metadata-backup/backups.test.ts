@@ -96,6 +96,11 @@ test('the backup directory must be an absolute path and not a system directory',
   expect([ok('/opt'), ok('data/x'), ok('/a/../b'), ok('/a b/c')]).toEqual([false, false, false, false]);
 });
 
+test.each(['', '0x10', '1e1', true, null])('%j is neither a number of backups nor of hours', (value) => {
+  expect(BackupSettings.safeParse({ keep: value }).success).toBe(false);
+  expect(BackupSettings.safeParse({ everyHours: value }).success).toBe(false);
+});
+
 test('a backup counts as intact or test-restored only after all of its locations were checked', () => {
   const at = (address: string) => ({ address, path: '/b' });
   const places = ['h1', 'h2'].map((address) => at(address) as BackupLocation);

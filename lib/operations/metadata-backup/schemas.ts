@@ -36,7 +36,7 @@ export type MetadataDir = z.infer<typeof MetadataDir>;
 export const BackupSettings = z.object({
   /** Whether metadata is backed up on a schedule. */
   enabled: z.boolean().default(false),
-  everyHours: z.coerce.number().int().min(1).max(720).default(24),
+  everyHours: z.number().int().min(1).max(720).default(24),
   /**
    * ISO time of the first backup; the others follow at the interval. If empty, the first runs immediately and each
    * later one an interval after the last.
@@ -45,7 +45,7 @@ export const BackupSettings = z.object({
     .or(z.literal(''))
     .default(''),
   /** How many scheduled backups to keep. Retention does not apply to other kinds. */
-  keep: z.coerce.number().int().min(1).max(200).default(7),
+  keep: z.number().int().min(1).max(200).default(7),
   /** Directory on the hosts; empty = `.deck/backups` in the installation. */
   baseDir: Directory.or(z.literal('')).default(''),
   /** An inventory host, and a directory on it, that receives a copy of manual and scheduled backups. */

@@ -29,11 +29,15 @@ test('a valid location is kept as it is', () => {
 });
 
 test.each([
-  [{ kind: 'host', directory: '/data/../etc' }, 'dedicated directory'],
-  [{ endpoint: 'https://s3.example.com/backups' }, 'without a path'],
-  [{ bucket: 'backups/deck' }, 'name of the bucket'],
-  [{ prefix: 'deck/../other' }, 'in the prefix'],
-  [{ accessKey: 'a b' }, 'without spaces'],
-])('a location with %j is rejected', (change, words) => {
-  expect(() => checkLocation({ ...bucket, ...change })).toThrow(new RegExp(`^OFFSITE-LOCATION: .*${words}`));
+  [{ kind: 'host', directory: '/data/../etc' }, 'dedicated directory', 'directory'],
+  [{ endpoint: 'https://s3.example.com/backups' }, 'without a path', 'endpoint'],
+  [{ bucket: 'backups/deck' }, 'name of the bucket', 'bucket'],
+  [{ prefix: 'deck/../other' }, 'in the prefix', 'prefix'],
+  [{ accessKey: 'a b' }, 'without spaces', 'accessKey'],
+  [{ region: 'eu 1' }, 'without spaces', 'region'],
+])('a location with %j is rejected at its field', (change, words, field) => {
+  const check = () => checkLocation({ ...bucket, ...change });
+  expect(check).toThrow(new RegExp(`^OFFSITE-LOCATION: .*${words}`));
+  const fields = { [`location.${field}`]: expect.anything() };
+  expect(check).toThrow(expect.objectContaining({ detail: expect.objectContaining({ fields }) }));
 });

@@ -64,11 +64,13 @@ export async function findPoints(input: Search, actor: Actor): Promise<FoundPoin
   const cluster = await resolveCluster(clusterId);
   const node = await hostOf(cluster, input);
   const problem = directoryProblem(directory);
-  if (problem || !node)
-    throw new AppError(
-      'RESTORE-POINT-SEARCH',
-      problem ?? { en: 'Choose a host that is listed in Deck.', zh: '请选择 Deck 中已有的主机。' },
-    );
+  if (problem || !node) {
+    const text = problem ?? { en: 'Choose a host that is listed in Deck.', zh: '请选择 Deck 中已有的主机。' };
+    throw new AppError('RESTORE-POINT-SEARCH', {
+      ...text,
+      fields: { [problem ? 'directory' : 'hostId']: text },
+    });
+  }
   const destroyed = await destroyedIds();
   const began = performance.now();
   return withHost(node.hostId, async (conn) => {

@@ -1,8 +1,10 @@
 import 'server-only';
+import { dequal } from 'dequal';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -95,6 +97,8 @@ export async function refreshDatabases(clusterId: string): Promise<boolean> {
     }));
     const data = { databases: json(databases), checkedAt };
     await db().knownDatabases.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
+    // A page reads the list too, so announcing an unchanged one would render that page without end.
+    if (!dequal(data.databases, [...known.values()])) announce(['backups'], [clusterId]);
     return true;
   }
   return false;

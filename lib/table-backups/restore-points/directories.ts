@@ -1,6 +1,7 @@
 // What Deck remembers of the directories that hold restore points or off-site copies.
 import 'server-only';
 import { dequal } from 'dequal';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { type SettingKey, writeSetting } from '@/lib/platform/db/write-setting';
 import { storedSetting } from '@/lib/platform/settings/store';
@@ -44,6 +45,7 @@ async function store(key: SettingKey, next: object | undefined): Promise<void> {
   if (dequal(await storedSetting(key), value)) return;
   if (value) await writeSetting(db(), key, value);
   else await db().setting.deleteMany({ where: { key } });
+  if (key.startsWith(TROUBLE)) announce(['backups']);
 }
 
 export const identityOf = async (at: Directory): Promise<Identity | undefined> =>

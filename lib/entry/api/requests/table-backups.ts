@@ -180,6 +180,7 @@ export const tableBackups = {
     tag: 'Backups',
     summary: 'Read the tables that restores have kept or left behind',
     description: 'The `drop-kept-table` operation drops one.',
+    subjects: ['data'],
     role: 'viewer',
     output: z.object({
       tables: z.array(
