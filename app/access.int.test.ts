@@ -30,7 +30,6 @@ vi.mock('next/headers', () => ({
   headers: async () => request.headers,
   cookies: async () => ({ get: () => undefined }),
 }));
-vi.mock('next/cache', () => ({ revalidatePath() {} }));
 vi.mock('@/lib/identity/tokens/authenticate', async (real) => {
   const { oncePerToken } = await import('@/lib/testing/access/probe');
   const all = await real<{ authenticate: never }>();

@@ -4,6 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useTransition } from 'react';
 import { type Change, concerns, merged, type SentChange } from '@/lib/core/subjects';
 import { outdatesPage } from './page-subjects';
+import { tabTime } from './tab-clock';
 
 export const tabQueries = new QueryClient({
   // A browser without a network still reaches a Deck on its own machine. A paused query would keep old answers.
@@ -15,7 +16,7 @@ export const tabQueries = new QueryClient({
 /** When each query was last sent. Its answer includes every earlier change. */
 const askedAt = new WeakMap<Query, number>();
 tabQueries.getQueryCache().subscribe((event) => {
-  if (event.type === 'updated' && event.action.type === 'fetch') askedAt.set(event.query, Date.now());
+  if (event.type === 'updated' && event.action.type === 'fetch') askedAt.set(event.query, tabTime());
 });
 
 /** A page is rendered again at most this often, however much changes. */
@@ -25,7 +26,7 @@ const LOOK_MS = 100;
 const HOLDS = 'dialog[open]:not(:has([data-saves]))';
 
 const page = {
-  renderedAt: performance.timeOrigin,
+  renderedAt: 0,
   /** Also those that the page does not show, because the Back button returns to pages as they were. */
   changes: [] as Change[],
   /** If the request for a page fails, Next leaves for the browser's error page. */
@@ -40,7 +41,7 @@ export function setConnected(isConnected: boolean): void {
 
 /** Renders the page again, as part of the caller's transition if it has one. */
 export function renderPage(): void {
-  page.renderedAt = Date.now();
+  page.renderedAt = tabTime();
   page.changes = [];
   page.hasOwnChange = false;
   page.render?.();
@@ -55,7 +56,7 @@ export function renderChangedPage(): void {
 export function outdate(sent: SentChange[], isOwn = false): void {
   page.hasOwnChange ||= isOwn;
   for (const { readers, ageMs, ...rest } of sent) {
-    const change = { ...rest, at: Date.now() - ageMs };
+    const change = { ...rest, at: tabTime() - ageMs };
     if (change.at >= page.renderedAt) page.changes = merged([...page.changes, change]);
     const isOutdated = (query: Query): boolean => {
       const [name, input] = query.queryKey as [
@@ -101,7 +102,7 @@ export function useCurrentPage(path: string, clusterId: string | undefined): voi
   useEffect(() => {
     if (isRendering) return;
     const timer = setInterval(() => {
-      if (!page.isConnected || Math.abs(Date.now() - page.renderedAt) < PAUSE_MS) return;
+      if (!page.isConnected || tabTime() - page.renderedAt < PAUSE_MS) return;
       const isOutdated = page.changes.some((change) => outdatesPage(change, path, clusterId));
       if (page.hasOwnChange || (isOutdated && !document.querySelector(HOLDS))) renderPage();
     }, LOOK_MS);

@@ -14,7 +14,15 @@ import { versionOf } from '@/lib/core/versions';
 import { show } from './deck';
 
 const patient = { timeout: 30_000 };
-const stored = { enabled: true, host: 'logs.example.com', port: 514, tls: false };
+const stored = {
+  enabled: true,
+  host: 'logs.example.com',
+  port: 514,
+  tls: false,
+  ca: '',
+  clientCert: '',
+  sendHistory: false,
+};
 
 function Syslog({ read = stored }) {
   const form = useRequestForm('setAuditForwarding', { values: { ...read, clientKey: '' }, read });
@@ -26,6 +34,8 @@ function Syslog({ read = stored }) {
     </ActionForm>
   );
 }
+
+const Reader = () => <p>{useRequest('getAccounts', { clusterId: 'c1' }).data as never}</p>;
 
 const field = (label: string) => screen.getByLabelText<HTMLInputElement>(label);
 const type = (label: string, value: string) => fireEvent.change(field(label), { target: { value } });
@@ -93,7 +103,6 @@ test('an open form keeps its values when they change elsewhere, says so, and can
 
 test('a query is read again when its subject changes on its cluster, and not for a change that it has seen', async () => {
   let reads = 0;
-  const Reader = () => <p>{useRequest('getAccounts', { clusterId: 'c1' }).data as never}</p>;
   show(<Reader />, { getAccounts: () => `answer ${++reads}` });
   await screen.findByText('answer 1', {}, patient);
   const change = { subject: 'accounts', clusters: ['c1'], readers: ['getAccounts'], ageMs: 0 };

@@ -100,6 +100,12 @@ export const test = base.extend<Options & Fixtures, { left: { stage?: Stage } }>
   allowConsole: async ({ guard }, use) => use((pattern) => void guard.allowed.push(pattern)),
   watch: async ({ guard }, use) =>
     use((page) => {
+      // The browser logs each refused change, which the page itself shows. A failed read or a 5xx still counts.
+      page.on('response', (response) => {
+        const { pathname } = new URL(response.url());
+        if (response.request().method() === 'POST' && /^\/api\/\w+$/.test(pathname) && !response.ok())
+          guard.allowed.push(new RegExp(`status of 4\\d\\d.*${pathname}\\b`));
+      });
       page.on('console', (message) => {
         if (message.type() === 'error') guard.seen.push(`${message.text()} (${message.location().url})`);
       });

@@ -22,7 +22,7 @@ export interface Change {
   subject: Subject;
   /** Without it, the change may concern any cluster. It may also hold ids of other things. */
   clusters?: string[] | undefined;
-  /** In ms since 1970, on the local clock. */
+  /** In ms, on the local clock. */
   at: number;
 }
 

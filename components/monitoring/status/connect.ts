@@ -1,5 +1,6 @@
 import { outdate, setConnected } from '@/components/form/outdate';
 import { addressOf } from '@/components/form/requests';
+import { tabTime } from '@/components/form/tab-clock';
 import { keepStream } from '@/lib/core/http/sse-reader';
 import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/monitoring/status/wire';
 import type { LiveStore } from './store';
@@ -40,7 +41,7 @@ function handlersOf(store: LiveStore, again: () => void): Handlers {
     },
     run: (run) => store.set({ run }),
     beat: ({ now, at, intervalMs, diskFull = false }) => {
-      store.heardAt = Date.now();
+      store.heardAt = tabTime();
       if (diskFull !== (store.state.diskFull ?? false)) store.set({ diskFull });
       store.clock = {
         aheadMs: Date.now() - now,
@@ -56,8 +57,7 @@ export function connect(store: LiveStore, clusterId: string | undefined): () => 
   // The previous cluster's timestamp does not apply to this one.
   delete store.clock.at;
   const stream = keepStream({
-    address: () =>
-      addressOf('live', { cluster: clusterId, missedMs: Date.now() - store.heardAt + silenceMs }),
+    address: () => addressOf('live', { cluster: clusterId, missedMs: tabTime() - store.heardAt + silenceMs }),
     on: handlersOf(store, () => stream.again()),
     silenceMs,
     yieldsFirst: true,

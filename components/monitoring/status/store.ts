@@ -35,8 +35,8 @@ export class LiveStore {
   /** The state at the time the server rendered the page. */
   readonly first: LiveState;
   clock: LiveClock = { aheadMs: 0 };
-  /** When the stream last showed that it works. */
-  heardAt = performance.timeOrigin;
+  /** The `tabTime` at which the stream last showed that it works. */
+  heardAt = 0;
   /** Nodes on screen, by the part of the page that shows them. */
   readonly onScreen = new Map<string, string[]>();
   readonly #listeners = new Set<() => void>();
