@@ -1,9 +1,9 @@
+import type { Fields } from '@/components/form/use-fields';
 import type { ChannelInput, ChannelRow } from '@/lib/alerts/channels/channel-schemas';
 import { routingOf } from '@/lib/platform/announcements/routing';
 
 export interface PartProps {
-  draft: ChannelDraft;
-  set: (change: Partial<ChannelDraft>) => void;
+  form: Fields<ChannelDraft>;
   /** The stored channel. Its secrets are kept unless new ones are entered. */
   row?: ChannelRow;
 }
@@ -76,26 +76,10 @@ export function inputOf(draft: ChannelDraft): ChannelInput {
   const common = { name, enabled, severity, language, routing: { ...draft.routing, mentions } };
   if (draft.kind === 'webhook') {
     const { preset, url, secret } = draft;
-    const typed = secretOf(secret, dropSecret || preset === 'wecom' || preset === 'slack');
-    return {
-      ...common,
-      kind: 'webhook',
-      preset,
-      ...(url ? { url } : {}),
-      ...(typed === undefined ? {} : { secret: typed }),
-    };
+    const drop = dropSecret || preset === 'wecom' || preset === 'slack';
+    return { ...common, kind: 'webhook', preset, url: url || undefined, secret: secretOf(secret, drop) };
   }
-  const { host, port, tls, user, from, to, password } = draft;
-  const typed = secretOf(password, dropSecret || user === '');
-  return {
-    ...common,
-    kind: 'email',
-    host,
-    port,
-    tls,
-    user,
-    from,
-    to: listOf(to),
-    ...(typed === undefined ? {} : { password: typed }),
-  };
+  const { host, port, tls, user, from, to } = draft;
+  const password = secretOf(draft.password, dropSecret || user === '');
+  return { ...common, kind: 'email', host, port, tls, user, from, to: listOf(to), password };
 }

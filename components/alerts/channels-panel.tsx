@@ -1,10 +1,10 @@
 'use client';
 
 import { Send } from 'lucide-react';
-import { useRouter } from 'next/navigation';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send, useAction } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -16,8 +16,6 @@ import { ChannelAdvice } from './channel-advice';
 import { ChannelForm } from './channel-form';
 import { ChannelTable } from './channel-table';
 import type { Clusters } from './routing-choices';
-
-const REFRESH_MS = 10_000;
 
 interface Props {
   rows: ChannelRow[];
@@ -31,19 +29,9 @@ export function ChannelsPanel({ rows, clusters, mayEdit }: Props) {
   const [removing, setRemoving] = useState<ChannelRow>();
   const [tested, setTested] = useState<{ name: string; kind: ChannelRow['kind']; outcome?: Outcome }>();
   const close = () => setEditing(undefined);
-  const router = useRouter();
   const trial = useAction('testChannel', {
-    done: (outcome) => {
-      setTested((now) => now && { ...now, outcome });
-      router.refresh();
-    },
+    done: (outcome) => setTested((now) => now && { ...now, outcome }),
   });
-  const hasWaiting = rows.some(({ waiting }) => waiting > 0);
-  useEffect(() => {
-    if (!hasWaiting) return;
-    const timer = setInterval(() => router.refresh(), REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [router, hasWaiting]);
   const tryOut = ({ id, name, kind }: ChannelRow) => {
     setTested({ name, kind });
     trial.run({ channelId: id });
@@ -83,12 +71,16 @@ export function ChannelsPanel({ rows, clusters, mayEdit }: Props) {
         }
       >
         {editing ? (
-          <ChannelForm clusters={clusters} row={editing === 'new' ? undefined : editing} done={close} />
+          <ChannelForm
+            clusters={clusters}
+            row={editing === 'new' ? undefined : (rows.find(({ id }) => id === editing.id) ?? editing)}
+            done={close}
+          />
         ) : null}
       </Dialog>
       <RemoveDialog
         row={removing}
-        remove={({ id }) => send('deleteChannel', { channelId: id })}
+        remove={({ id }) => post('deleteChannel', { channelId: id })}
         onClose={() => setRemoving(undefined)}
         title={{ en: 'Remove channel', zh: '删除渠道' }}
         success={{ en: 'Channel removed.', zh: '渠道已删除。' }}

@@ -3,7 +3,7 @@
 import { Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -88,12 +88,18 @@ export function LogPatterns({ patterns, clusters, mayEdit }: Props) {
       {footer}
       <Dialog open={editing !== undefined} onClose={close} title={title}>
         {editing ? (
-          <LogPatternForm {...(editing !== 'new' && { pattern: editing })} clusters={clusters} done={close} />
+          <LogPatternForm
+            pattern={
+              editing === 'new' ? undefined : (patterns.find(({ id }) => id === editing.id) ?? editing)
+            }
+            clusters={clusters}
+            done={close}
+          />
         ) : null}
       </Dialog>
       <RemoveDialog
         row={removing}
-        remove={({ id }) => send('deleteLogPattern', { patternId: id })}
+        remove={({ id }) => post('deleteLogPattern', { patternId: id })}
         title={{ en: 'Remove pattern', zh: '删除监控内容' }}
         success={{ en: 'Pattern removed.', zh: '监控内容已删除。' }}
         onClose={() => setRemoving(undefined)}

@@ -1,10 +1,9 @@
 'use client';
 
 import { CircleCheck } from 'lucide-react';
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { useRequest } from '@/components/form/use-request';
-import { useAlertCounts } from '@/components/monitoring/status/use-live';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -15,7 +14,7 @@ import { groupTitles } from '@/lib/health/groups';
 import { IncidentGroup } from './incident-group';
 import { useRules } from './rule-texts';
 
-/** Refetch interval, in case the stream misses an event. */
+/** Durations and next steps change without a write. */
 const againMs = 5000;
 /** This many of the worst incidents are shown in full. */
 const IN_FULL = 3;
@@ -26,16 +25,14 @@ interface Props {
   mayAcknowledge: boolean;
 }
 
-/** Open incidents, refetched when the event stream reports a new count. */
 export function OpenAlertsView({ initial, mayAcknowledge }: Props) {
   const t = useT();
-  const counts = useAlertCounts();
-  const query = useRequest('listOpenIncidents', {}, { initialData: initial, refetchInterval: againMs });
-  const { refetch, data = initial, isError } = query;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: other counts mean other alerts
-  useEffect(() => void refetch(), [counts, refetch]);
+  const { data = initial, isError } = useRequest(
+    'listOpenIncidents',
+    {},
+    { initialData: initial, refetchInterval: againMs },
+  );
   const { run, busy, error } = useAction('acknowledgeIncident', {
-    done: () => void refetch(),
     success: { en: 'Acknowledged.', zh: '已确认。' },
   });
   const rules = useRules();

@@ -1,97 +1,64 @@
 'use client';
 
-import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { useSave } from '@/components/form/use-save';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
+import { NumberField } from '@/components/form/number-field';
+import { useRequestForm } from '@/components/form/use-request-form';
+import { CheckboxField, SelectField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { Rule } from '@/lib/alerts/checks/list';
 import { savedRule } from '@/lib/alerts/rules/saved';
-import { type Severity, severities } from '@/lib/alerts/severity';
+import { severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';
 import { useRules } from './rule-texts';
 
 export function RuleForm({ rule, done }: { rule: Rule; done: () => void }) {
   const t = useT();
-  const kinds = useRules();
-  const [draft, setDraft] = useState(savedRule(rule));
-  const save = useSave('updateAlertRule', savedRule(rule));
-  const { limit, explanation, hasOwnSeverity } = kinds[rule.kind];
-  const set = (change: Partial<Rule>) => setDraft({ ...draft, ...change });
+  const { limit, explanation, hasOwnSeverity } = useRules()[rule.kind];
+  const form = useRequestForm('updateAlertRule', {
+    values: { kind: rule.kind, ...savedRule(rule) },
+    read: savedRule(rule),
+    done,
+    success: { en: 'Rule saved.', zh: '规则已保存。' },
+  });
   return (
-    <ActionForm
-      send={() => save({ kind: rule.kind, ...draft })}
-      done={done}
-      success={{ en: 'Rule saved.', zh: '规则已保存。' }}
-    >
+    <ActionForm form={form}>
       <p className="text-muted">{t(explanation)}</p>
-      <CheckboxField small checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
-        {t({ en: 'Enabled', zh: '启用' })}
-      </CheckboxField>
+      <CheckboxField small {...form.box('enabled')} label={{ en: 'Enabled', zh: '启用' }} />
       {hasOwnSeverity ? null : (
-        <SelectField
-          label={t({ en: 'Severity', zh: '级别' })}
-          value={draft.severity}
-          onChange={(e) => set({ severity: e.target.value as Severity })}
-        >
+        <SelectField label={{ en: 'Severity', zh: '级别' }} {...form.field('severity')}>
           <WordOptions words={severityNames} of={severities} />
         </SelectField>
       )}
       {limit ? (
-        <TextField
-          field="threshold"
+        <NumberField
+          {...form.field('threshold')}
           label={`${t({ en: 'Limit', zh: '阈值' })} (${t(limit.unit)})`}
-          type="number"
           required
           min={limit.min}
           max={limit.max}
-          step={limit.step}
-          value={draft.threshold ?? ''}
-          onChange={(e) => set({ threshold: e.target.valueAsNumber })}
+          decimal={limit.step < 1}
           help={`${limit.min} – ${limit.max} ${t(limit.unit)}`}
         />
       ) : null}
-      <Wait
-        label={t({ en: 'Raise after (s)', zh: '持续多久后告警（秒）' })}
-        value={draft.forS}
-        onChange={(forS) => set({ forS })}
-        help={t({
+      <NumberField
+        label={{ en: 'Raise after (s)', zh: '持续多久后告警（秒）' }}
+        required
+        {...form.field('forS')}
+        help={{
           en: 'The problem must last this long without a break before Deck raises the alert.',
           zh: '问题连续存在达到该时长后，Deck 才会产生告警。',
-        })}
+        }}
       />
-      <Wait
-        label={t({ en: 'Clear after (s)', zh: '恢复多久后解除（秒）' })}
-        value={draft.clearS}
-        onChange={(clearS) => set({ clearS })}
-        help={t({
+      <NumberField
+        label={{ en: 'Clear after (s)', zh: '恢复多久后解除（秒）' }}
+        required
+        {...form.field('clearS')}
+        help={{
           en: 'The problem must stay resolved for this long before Deck clears the alert.',
           zh: '恢复正常并保持该时长后，Deck 才会解除告警。',
-        })}
+        }}
       />
     </ActionForm>
-  );
-}
-
-interface WaitProps {
-  label: string;
-  help: string;
-  value: number;
-  onChange: (seconds: number) => void;
-}
-
-function Wait({ onChange, value, ...rest }: WaitProps) {
-  return (
-    <TextField
-      {...rest}
-      type="number"
-      required
-      min={0}
-      max={86_400}
-      step={1}
-      value={Number.isNaN(value) ? '' : value}
-      onChange={(e) => onChange(e.target.valueAsNumber)}
-    />
   );
 }

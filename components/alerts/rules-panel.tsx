@@ -23,8 +23,10 @@ interface Props extends ThresholdChoices {
 export function RulesPanel({ rules, mayEdit, ...choices }: Props) {
   const t = useT();
   const kinds = useRules();
-  const [editing, setEditing] = useState<RuleRow>();
-  const [limiting, setLimiting] = useState<RuleRow>();
+  const [editedKind, setEditing] = useState<RuleRow['kind']>();
+  const [limitedKind, setLimiting] = useState<RuleRow['kind']>();
+  const editing = rules.find(({ kind }) => kind === editedKind);
+  const limiting = rules.find(({ kind }) => kind === limitedKind);
   const taking = useAction('resetAlertRule', {
     success: { en: 'The rule was reset to its defaults.', zh: '已恢复默认值。' },
   });
@@ -51,7 +53,7 @@ export function RulesPanel({ rules, mayEdit, ...choices }: Props) {
   const more = (rule: RuleRow): ReactNode => (
     <div className="flex flex-wrap gap-2 empty:hidden">
       {kinds[rule.kind].limit && choices.clusters.length > 0 ? (
-        <Button small onClick={() => setLimiting(rule)}>
+        <Button small onClick={() => setLimiting(rule.kind)}>
           {t({ en: 'Per cluster…', zh: '按集群设置…' })}
         </Button>
       ) : null}
@@ -98,7 +100,7 @@ export function RulesPanel({ rules, mayEdit, ...choices }: Props) {
               columns={heads.length}
               edit={
                 mayEdit && (
-                  <Button small onClick={() => setEditing(rule)}>
+                  <Button small onClick={() => setEditing(rule.kind)}>
                     {t({ en: 'Edit', zh: '编辑' })}
                   </Button>
                 )

@@ -1,10 +1,8 @@
 'use client';
 
-import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { DateField } from '@/components/form/date-field';
-import { fieldsOf } from '@/components/form/fields-of';
-import { send } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import type { AlertKind } from '@/lib/alerts/checks/list';
 import type { SilenceInput } from '@/lib/alerts/rules/silences';
@@ -32,57 +30,51 @@ export function SilenceForm({
 }: SilenceChoices & { done: () => void }) {
   const t = useT();
   const kinds = useRules();
-  const [draft, setDraft] = useState(() => ({
-    clusterId: suggested?.clusterId ?? clusters[0]?.id ?? '',
-    rule: (suggested?.rule ?? '') as AlertKind | '',
-    subject: suggested?.subject ?? '',
-    endsAt: inTwoHours(),
-    reason: '',
-  }));
-  const field = fieldsOf(draft, (change) => setDraft({ ...draft, ...change }));
-  const create = () =>
-    send('createSilence', {
-      ...draft,
-      clusterId: draft.clusterId || undefined,
-      rule: draft.rule || undefined,
-      subject: draft.subject.trim() || undefined,
-      endsAt: new Date(draft.endsAt).toJSON(),
-    });
+  const form = useRequestForm('createSilence', {
+    values: {
+      clusterId: suggested?.clusterId ?? clusters[0]?.id ?? '',
+      rule: (suggested?.rule ?? '') as AlertKind | '',
+      subject: suggested?.subject ?? '',
+      endsAt: inTwoHours(),
+      reason: '',
+    },
+    input: ({ clusterId, rule, subject, endsAt, reason }) => ({
+      clusterId: clusterId || undefined,
+      rule: rule || undefined,
+      subject: subject || undefined,
+      endsAt: new Date(endsAt).toJSON(),
+      reason,
+    }),
+    done,
+    success: { en: 'Silence started.', zh: '静默已开始。' },
+  });
   return (
-    <ActionForm
-      send={create}
-      done={done}
-      verb={{ en: 'Start silence', zh: '开始静默' }}
-      success={{ en: 'Silence started.', zh: '静默已开始。' }}
-    >
-      <SelectField label={t({ en: 'Cluster', zh: '集群' })} {...field('clusterId')}>
+    <ActionForm form={form} verb={{ en: 'Start silence', zh: '开始静默' }}>
+      <SelectField label={{ en: 'Cluster', zh: '集群' }} {...form.field('clusterId')}>
         <NamedOptions of={clusters} />
         {maySilenceAll ? <option value="">{t({ en: 'All clusters', zh: '所有集群' })}</option> : null}
       </SelectField>
-      <SelectField label={t({ en: 'Rule', zh: '规则' })} {...field('rule')}>
+      <SelectField label={{ en: 'Rule', zh: '规则' }} {...form.field('rule')}>
         <option value="">{t({ en: 'All rules', zh: '所有规则' })}</option>
         <NamedOptions of={Object.entries(kinds).map(([id, { name }]) => ({ id, name: t(name) }))} />
       </SelectField>
       <TextField
-        label={t({ en: 'Subject', zh: '对象' })}
-        help={t({
+        label={{ en: 'Subject', zh: '对象' }}
+        help={{
           en: 'Enter a node alias or host address exactly as alerts show it. Leave empty to silence all nodes and hosts.',
           zh: '填写告警中显示的节点别名或主机地址。留空表示所有对象。',
-        })}
+        }}
         mono
-        maxLength={300}
-        {...field('subject')}
+        {...form.field('subject')}
       />
       <DateField
-        label={t({ en: 'Ends', zh: '结束时间' })}
-        help={t({ en: 'In your browser’s time zone.', zh: '按浏览器所在时区。' })}
+        label={{ en: 'Ends', zh: '结束时间' }}
+        help={{ en: 'In your browser’s time zone.', zh: '按浏览器所在时区。' }}
         kind="moment"
-        field="endsAt"
         required
-        value={draft.endsAt}
-        onChange={(endsAt) => setDraft({ ...draft, endsAt })}
+        {...form.field('endsAt')}
       />
-      <TextField label={t({ en: 'Reason', zh: '原因' })} required maxLength={500} {...field('reason')} />
+      <TextField label={{ en: 'Reason', zh: '原因' }} required {...form.field('reason')} />
     </ActionForm>
   );
 }

@@ -3,7 +3,7 @@
 import { BellOff } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -124,7 +124,7 @@ export function SilencesPanel({ rows, ...choices }: Props) {
       </Dialog>
       <RemoveDialog
         row={ending}
-        remove={({ id }) => send('endSilence', { silenceId: id, clusterId: ending?.cluster?.id })}
+        remove={({ id }) => post('endSilence', { silenceId: id, clusterId: ending?.cluster?.id })}
         onClose={() => setEnding(undefined)}
         title={endLabel}
         action={endLabel}

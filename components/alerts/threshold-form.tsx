@@ -2,8 +2,9 @@
 
 import { type ReactNode, useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { useSave } from '@/components/form/use-save';
-import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
+import { NumberField } from '@/components/form/number-field';
+import { useRequestForm } from '@/components/form/use-request-form';
+import { NamedOptions, SelectField } from '@/components/ui/field';
 import type { Limit } from '@/lib/alerts/checks/check';
 import type { Rule } from '@/lib/alerts/checks/list';
 import { savedThreshold } from '@/lib/alerts/rules/saved';
@@ -22,13 +23,12 @@ interface Props {
 }
 
 export function ThresholdForm({ thresholds, clusters, ...props }: ThresholdChoices & Props): ReactNode {
-  const t = useT();
   const [clusterId, setClusterId] = useState(clusters[0]?.id ?? '');
   const row = thresholds.find(({ kind, cluster }) => kind === props.rule.kind && cluster.id === clusterId);
   return (
     <div className="flex flex-col gap-3">
       <SelectField
-        label={t({ en: 'Cluster', zh: '集群' })}
+        label={{ en: 'Cluster', zh: '集群' }}
         value={clusterId}
         onChange={({ target }) => setClusterId(target.value)}
       >
@@ -48,27 +48,25 @@ function LimitForm({
   const t = useT();
   const { kind } = rule;
   const { unit, min, max, step } = useRules()[kind].limit as Limit;
-  const [typed, setTyped] = useState(String(row?.threshold ?? ''));
-  const save = useSave('setAlertThreshold', savedThreshold(row));
+  const form = useRequestForm('setAlertThreshold', {
+    values: { clusterId, kind, threshold: row?.threshold ?? null },
+    read: savedThreshold(row),
+    done,
+    success: { en: 'Limit saved.', zh: '阈值已保存。' },
+  });
   return (
-    <ActionForm
-      send={() => save({ clusterId, kind, threshold: typed === '' ? null : Number(typed) })}
-      done={done}
-      success={{ en: 'Limit saved.', zh: '阈值已保存。' }}
-    >
-      <TextField
-        field="threshold"
+    <ActionForm form={form}>
+      <NumberField
+        {...form.field('threshold')}
         label={`${t({ en: 'Limit', zh: '阈值' })} (${t(unit)})`}
-        type="number"
+        empty="null"
         min={min}
         max={max}
-        step={step}
-        value={typed}
-        onChange={({ target }) => setTyped(target.value)}
-        help={t({
+        decimal={step < 1}
+        help={{
           en: `Leave empty to use the rule’s limit, ${rule.threshold} ${unit.en}.`,
           zh: `留空则使用规则的阈值（${rule.threshold} ${unit.zh}）。`,
-        })}
+        }}
       />
     </ActionForm>
   );

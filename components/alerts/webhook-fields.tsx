@@ -1,9 +1,7 @@
 'use client';
 
-import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { ChannelDraft, PartProps } from './channel-draft';
 import { SecretField } from './secret-field';
@@ -24,46 +22,41 @@ const secretHelp: Partial<Record<ChannelDraft['preset'], Text>> = {
   },
 };
 
-export function WebhookFields({ draft, set, row }: PartProps) {
-  const t = useT();
+export function WebhookFields({ form, row }: PartProps) {
   const config = row?.kind === 'webhook' ? row.config : undefined;
-  const help = secretHelp[draft.preset];
-  const field = fieldsOf(draft, set);
+  const help = secretHelp[form.values.preset];
   return (
     <>
-      <SelectField label={t({ en: 'Receiver', zh: '接收方' })} {...field('preset')}>
+      <SelectField label={{ en: 'Receiver', zh: '接收方' }} {...form.field('preset')}>
         <WordOptions words={presetNames} />
       </SelectField>
       <TextField
-        label={t({ en: 'Address', zh: '地址' })}
+        label={{ en: 'Address', zh: '地址' }}
         type="url"
         mono
         required={!config}
         placeholder={config ? `${config.origin}/…` : 'https://'}
-        {...field('url')}
+        {...form.field('url')}
         autoComplete="off"
         help={
           config
-            ? t({
+            ? {
                 en: 'This value is stored encrypted and never shown. Leave the field empty to keep the saved value.',
                 zh: '已加密保存，不再显示。留空则保持不变。',
-              })
-            : t({
+              }
+            : {
                 en: 'Deck stores this webhook address encrypted, because anyone who knows the address can post messages to it.',
                 zh: '任何人知道此 Webhook 地址都能向其发送消息，因此 Deck 会加密保存该地址。',
-              })
+              }
         }
       />
       {help ? (
         <SecretField
-          field="secret"
-          label={t({ en: 'Signing key', zh: '签名密钥' })}
-          help={t(help)}
+          form={form}
+          name="secret"
+          label={{ en: 'Signing key', zh: '签名密钥' }}
+          help={help}
           stored={config?.signed ?? false}
-          value={draft.secret}
-          drop={draft.dropSecret}
-          onChange={(secret) => set({ secret })}
-          onDrop={(dropSecret) => set({ dropSecret })}
         />
       ) : null}
     </>

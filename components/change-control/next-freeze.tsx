@@ -6,6 +6,7 @@ import { freezesFrom } from '@/lib/change-control/calendar';
 import type { ChangeRules } from '@/lib/change-control/policy-schema';
 import { isZone } from '@/lib/core/format/zones';
 import { useT } from '@/lib/core/i18n/client';
+import { isoDate } from '@/lib/core/input/typed-date';
 
 /** The current or next freeze in the user's own time zone, where a wrong zone in the rules stands out. */
 export function NextFreeze({ rules }: { rules: ChangeRules }) {
@@ -16,7 +17,7 @@ export function NextFreeze({ rules }: { rules: ChangeRules }) {
     const timer = setInterval(() => setNow(Date.now()), 30_000);
     return () => clearInterval(timer);
   }, []);
-  const windows = rules.windows.filter(({ from, to }) => from && to);
+  const windows = rules.windows.filter(({ from, to }) => isoDate(from, 'time') && isoDate(to, 'time'));
   if (!now || windows.length + rules.exceptions.length === 0 || !isZone(rules.timeZone)) return null;
   const [freeze] = freezesFrom({ ...rules, windows }, now);
   if (!freeze)

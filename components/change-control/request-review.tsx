@@ -1,33 +1,49 @@
+'use client';
+
 import type { ReactNode } from 'react';
+import { shownError } from '@/components/form/use-request';
 import { DocumentDiffs } from '@/components/operations/configure/document-diffs';
 import { ReviewBody } from '@/components/operations/review/review-body';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
+import { lazily } from '@/components/ui/lazily';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { ReviewNow } from '@/lib/change-control/review-now';
 import type { StoredReview } from '@/lib/change-control/schemas';
 import { reviewWords } from '@/lib/change-control/state-names';
 import { mergeSameDiffs } from '@/lib/cluster/revisions/same-diffs';
 import { forbids } from '@/lib/core/finding';
-import { getT } from '@/lib/core/i18n/locale';
+import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { SettingDifferences } from './request-decision';
+import { useReviewNow, type Which } from './use-review-now';
+
+/** It brings the labels of all fields, and only a setting's request needs it. */
+const Differences = lazily(async () => ({
+  default: (await import('@/components/ui/differences')).Differences,
+}));
 
 const OPEN_LINES = 30;
 
 interface Props {
+  which: Which;
   /** What the requester saw. */
   stored: StoredReview;
-  /** Only for a user who may approve. */
-  current: Promise<ReviewNow> | undefined;
+  /** Only an approver gets a new review. */
+  isApprover: boolean;
   tools: ReactNode;
 }
 
 /** What a request would do. It says whether it shows the cluster as it is now, or as the requester saw it. */
-export async function RequestReview({ stored, current, tools }: Props): Promise<ReactNode> {
-  const t = await getT();
-  const { review = stored, changed = [], obstacle } = (await current) ?? {};
+export function RequestReview({ which, stored, isApprover, tools }: Props): ReactNode {
+  const t = useT();
+  const { data, error, isPending } = useReviewNow(which, isApprover);
+  if (isApprover && isPending)
+    return <Notice>{t({ en: 'Checking the cluster…', zh: '正在检查集群…' })}</Notice>;
+  const {
+    review = stored,
+    changed = [],
+    obstacle = error ? shownError(error) : undefined,
+  } = (!error && data?.now) || {};
   const diffLines = mergeSameDiffs(review.diffs).reduce((sum, { lines }) => sum + lines.length + 2, 0);
   const accepted = { en: 'Hazards that the requester accepted', zh: '申请人已接受的风险' };
   const list = (texts: Text[]): ReactNode => (
@@ -58,7 +74,7 @@ export async function RequestReview({ stored, current, tools }: Props): Promise<
               {list(review.meaning)}
             </div>
           ) : null}
-          {review.changes ? <SettingDifferences changes={review.changes} /> : null}
+          {review.changes ? <Differences changes={review.changes} /> : null}
           {review.diffs.length > 0 ? (
             <Panel>
               <FoldRow title={t({ en: 'Differences', zh: '差异' })} open={diffLines <= OPEN_LINES}>

@@ -2,126 +2,93 @@
 
 import type { ReactNode } from 'react';
 import { DateField } from '@/components/form/date-field';
+import type { Fields } from '@/components/form/use-fields';
 import { Button } from '@/components/ui/button';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
-import type { FreezeException, FreezeWindow } from '@/lib/change-control/policy-schema';
+import { CheckboxField, FieldGroup, SelectField, TextField } from '@/components/ui/field';
+import { toggled } from '@/components/ui/toggled';
+import { WordOptions } from '@/components/ui/word-options';
+import type { ChangeRules } from '@/lib/change-control/policy-schema';
 import { exceptionKinds, holdsRunsLabel, weekdays } from '@/lib/change-control/words';
 import { useT } from '@/lib/core/i18n/client';
 
-interface Props<T> {
-  label: string;
-  /** The row's path in the request. */
-  path: string;
-  value: T;
-  onChange: (value: T) => void;
-  onRemove: () => void;
+interface Props {
+  form: Fields<ChangeRules>;
+  index: number;
 }
 
 const rowClass = 'flex flex-wrap items-end gap-3 rounded border border-line px-3 py-2';
 
-function HoldsRuns<T extends FreezeWindow | FreezeException>({
-  value,
-  onChange,
-}: Pick<Props<T>, 'value' | 'onChange'>): ReactNode {
+export function WindowRow({ form, index }: Props): ReactNode {
   const t = useT();
+  const path = `windows.${index}` as const;
+  const { days, from, to } = form.field(path).value;
   return (
-    <div className="flex h-8 items-center">
-      <CheckboxField
-        checked={value.holdsRuns === true}
-        onChange={(holdsRuns) => onChange({ ...value, holdsRuns })}
+    <fieldset aria-label={t({ en: `Window ${index + 1}`, zh: `时段 ${index + 1}` })} className={rowClass}>
+      <FieldGroup
+        {...form.group(`${path}.days`)}
+        label={{ en: 'Days', zh: '星期' }}
+        hidesLabel
+        className="flex min-h-8 flex-wrap items-center gap-x-3"
       >
-        {t(holdsRunsLabel)}
-      </CheckboxField>
-    </div>
-  );
-}
-
-export function WindowRow({ label, path, value, onChange, onRemove }: Props<FreezeWindow>) {
-  const t = useT();
-  const { days, from, to } = value;
-  const toggle = (day: number, on: boolean) =>
-    onChange({ ...value, days: on ? [...days, day].sort() : days.filter((each) => each !== day) });
-  return (
-    <fieldset aria-label={label} className={rowClass}>
-      <div className="flex h-8 items-center gap-3">
-        {weekdays.map((name, index) => (
+        {weekdays.map((name, at) => (
           <CheckboxField
             key={name.en}
-            checked={days.includes(index + 1)}
-            onChange={(on) => toggle(index + 1, on)}
-          >
-            {t(name)}
-          </CheckboxField>
+            label={name}
+            checked={days.includes(at + 1)}
+            onChange={() => form.field(`${path}.days`).onChange(toggled(days, at + 1).sort())}
+          />
         ))}
-      </div>
+      </FieldGroup>
+      <DateField {...form.field(`${path}.from`)} kind="time" required label={{ en: 'From', zh: '开始' }} />
       <DateField
+        {...form.field(`${path}.to`)}
         kind="time"
-        field={`${path}.from`}
-        required
-        label={t({ en: 'From', zh: '开始' })}
-        value={from}
-        onChange={(typed) => onChange({ ...value, from: typed })}
-      />
-      <DateField
-        kind="time"
-        field={`${path}.to`}
         required
         label={
-          to && to <= from
-            ? t({ en: 'Until (next day)', zh: '结束（次日）' })
-            : t({ en: 'Until', zh: '结束' })
+          to && to <= from ? { en: 'Until (next day)', zh: '结束（次日）' } : { en: 'Until', zh: '结束' }
         }
-        value={to}
-        onChange={(typed) => onChange({ ...value, to: typed })}
       />
-      <HoldsRuns value={value} onChange={onChange} />
-      <Button onClick={onRemove}>{t({ en: 'Remove', zh: '删除' })}</Button>
+      <div className="flex h-8 items-center">
+        <CheckboxField {...form.box(`${path}.holdsRuns`)} label={holdsRunsLabel} />
+      </div>
+      <Button onClick={() => form.set({ windows: form.values.windows.toSpliced(index, 1) })}>
+        {t({ en: 'Remove', zh: '删除' })}
+      </Button>
     </fieldset>
   );
 }
 
-export function ExceptionRow({ label, path, value, onChange, onRemove }: Props<FreezeException>) {
+export function ExceptionRow({ form, index }: Props): ReactNode {
   const t = useT();
-  const { kind, from, to, note } = value;
+  const path = `exceptions.${index}` as const;
+  const from = form.field(`${path}.from`);
+  const to = form.field(`${path}.to`);
+  const kind = form.field(`${path}.kind`);
   return (
-    <fieldset aria-label={label} className={rowClass}>
-      <SelectField
-        label={t({ en: 'Type', zh: '类型' })}
-        value={kind}
-        onChange={({ target }) => onChange({ ...value, kind: target.value as FreezeException['kind'] })}
-      >
-        {Object.entries(exceptionKinds).map(([each, text]) => (
-          <option key={each} value={each}>
-            {t(text)}
-          </option>
-        ))}
+    <fieldset aria-label={t({ en: `Exception ${index + 1}`, zh: `例外 ${index + 1}` })} className={rowClass}>
+      <SelectField {...kind} label={{ en: 'Type', zh: '类型' }}>
+        <WordOptions words={exceptionKinds} />
       </SelectField>
       <DateField
+        {...from}
         kind="day"
-        field={`${path}.from`}
         required
-        label={t({ en: 'First day', zh: '开始日期' })}
-        value={from}
-        onChange={(typed) => onChange({ ...value, from: typed, to: to === from ? typed : to })}
+        label={{ en: 'First day', zh: '开始日期' }}
+        onChange={(typed) => {
+          if (to.value === from.value) to.onChange(typed);
+          from.onChange(typed);
+        }}
       />
-      <DateField
-        kind="day"
-        field={`${path}.to`}
-        required
-        min={from}
-        label={t({ en: 'Last day', zh: '结束日期' })}
-        value={to}
-        onChange={(typed) => onChange({ ...value, to: typed })}
-      />
-      <TextField
-        field={`${path}.note`}
-        label={t({ en: 'Note', zh: '备注' })}
-        maxLength={200}
-        value={note}
-        onChange={({ target }) => onChange({ ...value, note: target.value })}
-      />
-      {kind === 'frozen' ? <HoldsRuns value={value} onChange={onChange} /> : null}
-      <Button onClick={onRemove}>{t({ en: 'Remove', zh: '删除' })}</Button>
+      <DateField {...to} kind="day" required label={{ en: 'Last day', zh: '结束日期' }} />
+      <TextField {...form.field(`${path}.note`)} label={{ en: 'Note', zh: '备注' }} />
+      {kind.value === 'frozen' ? (
+        <div className="flex h-8 items-center">
+          <CheckboxField {...form.box(`${path}.holdsRuns`)} label={holdsRunsLabel} />
+        </div>
+      ) : null}
+      <Button onClick={() => form.set({ exceptions: form.values.exceptions.toSpliced(index, 1) })}>
+        {t({ en: 'Remove', zh: '删除' })}
+      </Button>
     </fieldset>
   );
 }

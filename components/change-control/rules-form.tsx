@@ -1,22 +1,15 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { useState } from 'react';
-import { orRequest } from '@/components/form/or-request';
-import { useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { ActionForm } from '@/components/form/action-form';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { ZoneField } from '@/components/form/zone-field';
 import { Button } from '@/components/ui/button';
 import { useCloseDialog } from '@/components/ui/dialog-button';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import type { ChangeRules } from '@/lib/change-control/policy-schema';
 import { savedRules } from '@/lib/change-control/words';
 import { typedForm } from '@/lib/core/format/offset-zone';
-import { zoneProblem } from '@/lib/core/format/typed-zone';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import type { Text } from '@/lib/core/text';
 import { NextFreeze } from './next-freeze';
 import { ExceptionRow, WindowRow } from './rule-rows';
 
@@ -29,44 +22,29 @@ interface Props {
 const tradingDay = { days: [1, 2, 3, 4, 5], from: '09:00', to: '15:30', holdsRuns: true };
 const holiday = { kind: 'open', from: '', to: '', note: '', holdsRuns: true } as const;
 
-function whyInvalid({ timeZone, windows }: ChangeRules): Text | undefined {
-  const badZone = zoneProblem(timeZone);
-  if (badZone) return badZone;
-  if (windows.some(({ days }) => days.length === 0))
-    return { en: 'Tick at least one day of the week in each freeze window.', zh: '每个时段至少要勾选一天。' };
-  return undefined;
-}
-
-const rowProps = <T,>(list: T[], index: number, set: (list: T[]) => void) => ({
-  onChange: (value: T) => set(list.with(index, value)),
-  onRemove: () => set(list.toSpliced(index, 1)),
-});
-
 /** The change control settings of one cluster, for administrators. */
 export function RulesForm({ clusterId, initial }: Props) {
   const t = useT();
-  const router = useRouter();
   const close = useCloseDialog();
   const zone = typedForm(useZone());
-  const [rules, setRules] = useState<ChangeRules>({
-    ...initial,
-    ...(!initial.saved && { timeZone: zone }),
+  const values: ChangeRules = {
+    approval: initial.approval,
+    lockDirect: initial.lockDirect,
+    timeZone: initial.saved ? initial.timeZone : zone,
     // Off is stored as absent, but the server takes an absent setting of a new freeze for on.
     windows: initial.windows.map((each) => ({ holdsRuns: false, ...each })),
     exceptions: initial.exceptions.map((each) => ({ holdsRuns: each.kind === 'open', ...each })),
-  });
-  const set = (part: Partial<ChangeRules>) => setRules({ ...rules, ...part });
-  const saving = useAction(orRequest(useSave('updateChangeControl', savedRules(initial))), {
-    done: () => {
-      close();
-      router.refresh();
-    },
+  };
+  const form = useRequestForm('updateChangeControl', {
+    values,
+    read: savedRules(initial),
+    input: (rules) => ({ ...rules, clusterId }),
+    done: close,
     success: { en: 'Saved.', zh: '已保存。' },
   });
-  const { windows, exceptions } = rules;
-  const why = whyInvalid(rules);
+  const { approval, windows, exceptions } = form.values;
   return (
-    <Form className="flex flex-col gap-3" onSubmit={() => why || saving.run({ ...rules, clusterId })}>
+    <ActionForm form={form} onClose={close}>
       <h3 className="font-semibold">{t({ en: 'Freeze windows', zh: '冻结时段' })}</h3>
       <p className="text-muted">
         {t({
@@ -74,44 +52,32 @@ export function RulesForm({ clusterId, initial }: Props) {
           zh: '冻结期内，Deck 会阻止可能影响业务的任务。启动已停止的节点不受限制。勾选“暂停执行中的任务”后，已开始的任务会在下一次停止节点之前暂停，冻结期结束后自动继续。',
         })}
       </p>
-      <ZoneField className="max-w-md" value={rules.timeZone} onChange={(timeZone) => set({ timeZone })} />
-      {windows.map((value, index) => (
-        <WindowRow
-          // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity, and their fields follow their values
-          key={index}
-          path={`windows.${index}`}
-          label={t({ en: `Window ${index + 1}`, zh: `时段 ${index + 1}` })}
-          value={value}
-          {...rowProps(windows, index, (list) => set({ windows: list }))}
-        />
+      <ZoneField className="max-w-md" {...form.field('timeZone')} />
+      {windows.map((_, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity, and their fields follow their values
+        <WindowRow key={index} form={form} index={index} />
       ))}
-      {exceptions.map((value, index) => (
-        <ExceptionRow
-          // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity, and their fields follow their values
-          key={index}
-          path={`exceptions.${index}`}
-          label={t({ en: `Exception ${index + 1}`, zh: `例外 ${index + 1}` })}
-          value={value}
-          {...rowProps(exceptions, index, (list) => set({ exceptions: list }))}
-        />
+      {exceptions.map((_, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity, and their fields follow their values
+        <ExceptionRow key={index} form={form} index={index} />
       ))}
-      <NextFreeze rules={rules} />
+      <NextFreeze rules={form.values} />
       <div className="flex flex-wrap gap-2">
-        <Button small onClick={() => set({ windows: [...windows, tradingDay] })}>
+        <Button small onClick={() => form.set({ windows: [...windows, tradingDay] })}>
           {t({ en: 'Add a weekly window', zh: '添加每周时段' })}
         </Button>
-        <Button small onClick={() => set({ exceptions: [...exceptions, holiday] })}>
+        <Button small onClick={() => form.set({ exceptions: [...exceptions, holiday] })}>
           {t({ en: 'Add an exception', zh: '添加例外日期' })}
         </Button>
       </div>
       <h3 className="mt-2 font-semibold">{t({ en: 'Second approval', zh: '双人审批' })}</h3>
-      <CheckboxField checked={rules.approval} onChange={(approval) => set({ approval })}>
+      <CheckboxField {...form.box('approval')}>
         {t({
           en: 'A second user must approve each run that changes this cluster',
           zh: '修改该集群的任务须经另一位用户批准',
         })}
       </CheckboxField>
-      {rules.approval ? (
+      {approval ? (
         <p className="text-muted">
           {t({
             en: 'While this is on, turning it off, shortening a freeze, unlocking direct changes and keeping fewer backups also need approval. Make sure that the cluster has a second operator.',
@@ -126,17 +92,12 @@ export function RulesForm({ clusterId, initial }: Props) {
           zh: '直接变更会立即生效，没有可供预览的计划，包括修改 DolphinDB 账户、关闭会话、修复主机，以及在“数据 → 查询”页以集群管理员账户执行脚本。',
         })}
       </p>
-      <CheckboxField checked={rules.lockDirect} onChange={(lockDirect) => set({ lockDirect })}>
+      <CheckboxField {...form.box('lockDirect')}>
         {t({
           en: 'Block direct changes (those with no plan to review) during a change freeze, and at all times if runs need a second user’s approval',
           zh: '在冻结期内或启用双人审批时阻止这些操作',
         })}
       </CheckboxField>
-      <DialogFooter onClose={close} error={saving.error}>
-        <Button type="submit" kind="primary" busy={saving.busy} blocked={why && t(why)}>
-          {t({ en: 'Save', zh: '保存' })}
-        </Button>
-      </DialogFooter>
-    </Form>
+    </ActionForm>
   );
 }

@@ -1,16 +1,12 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { useState } from 'react';
-import { orRequest } from '@/components/form/or-request';
-import { send, useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
-import type { UnlockInput } from '@/lib/change-control/policy-schema';
 import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
@@ -19,38 +15,32 @@ interface Props {
   mayUnlock: boolean;
 }
 
-const unlock = orRequest((input: UnlockInput) => send('unlockDirectChanges', input));
-
 function UnlockForm({ clusterId, unlockedUntil }: Props) {
   const t = useT();
-  const router = useRouter();
-  const [reason, setReason] = useState('');
-  const { run, busy, error } = useAction(unlock, { done: () => router.refresh() });
+  const form = useRequestForm('unlockDirectChanges', {
+    values: { reason: '' },
+    input: ({ reason }) => ({ clusterId, reason: unlockedUntil ? null : reason }),
+    done: (): void => form.reset(),
+  });
   return (
-    <>
-      <Form
-        className="flex items-end gap-2"
-        onSubmit={() => run({ clusterId, reason: unlockedUntil ? null : reason })}
-      >
+    <Form form={form}>
+      <div className="flex items-end gap-2">
         {unlockedUntil ? null : (
           <TextField
-            field="reason"
+            {...form.field('reason')}
             className="w-full max-w-xl"
-            label={t({ en: 'Reason to unlock', zh: '解锁原因' })}
+            label={{ en: 'Reason to unlock', zh: '解锁原因' }}
             required
-            maxLength={500}
-            value={reason}
-            onChange={({ target }) => setReason(target.value)}
           />
         )}
-        <Button type="submit" busy={busy}>
+        <Button type="submit" busy={form.busy}>
           {unlockedUntil
             ? t({ en: 'Lock now', zh: '立即锁定' })
             : t({ en: 'Unlock for one hour', zh: '解锁一小时' })}
         </Button>
-      </Form>
-      <ErrorNotice error={error} />
-    </>
+      </div>
+      <ErrorNotice error={form.error} />
+    </Form>
   );
 }
 

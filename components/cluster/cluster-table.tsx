@@ -1,7 +1,8 @@
 'use client';
 
 import { memo, useState } from 'react';
-import VerdictLink from '@/components/health/verdict-link';
+import { useVerdicts } from '@/components/health/use-verdicts';
+import { VerdictLink } from '@/components/health/verdict-link';
 import { AlertCount } from '@/components/monitoring/status/alert-count';
 import { useAlertCounts, useLiveSummaries } from '@/components/monitoring/status/use-live';
 import { VerdictBadge } from '@/components/table-backups/backup/verdict-badge';
@@ -12,7 +13,7 @@ import { Table, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
-import { verdicts as badges } from '@/lib/health/types';
+import { verdicts as badges, type HealthSummary } from '@/lib/health/types';
 import {
   arrangeFleet,
   type ClusterCondition,
@@ -21,10 +22,8 @@ import {
 } from '@/lib/monitoring/overview/fleet';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { showsQuorum } from '@/lib/state/condition';
-import type { BackupVerdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
 import { useOutdated } from './use-outdated';
-import { useVerdicts } from './use-verdicts';
 
 function stateOf({ state, down }: ClusterCondition): { tone: Tone; text: Text } {
   const states: Record<ClusterCondition['state'], { tone: Tone; text: Text }> = {
@@ -65,7 +64,7 @@ interface RowProps {
   summary?: StatusSummary | undefined;
   alerts: number;
   version: string;
-  backups: BackupVerdict | undefined;
+  health: HealthSummary | undefined;
   withLeader: boolean;
   outdated: boolean;
 }
@@ -75,7 +74,7 @@ const ClusterRow = memo(function ClusterRow({
   summary,
   alerts,
   version,
-  backups,
+  health,
   withLeader,
   outdated,
 }: RowProps) {
@@ -93,7 +92,7 @@ const ClusterRow = memo(function ClusterRow({
         </Link>
       </Td>
       <Td>
-        <VerdictLink clusterId={cluster.id} />
+        <VerdictLink clusterId={cluster.id} summary={health} />
       </Td>
       <Td>
         <Badge tone={state.tone}>{t(state.text)}</Badge>{' '}
@@ -125,9 +124,9 @@ const ClusterRow = memo(function ClusterRow({
         {summary?.licenceExpires ? <LicenceBadge expires={summary.licenceExpires} at={summary.at} /> : '—'}
       </Td>
       <Td phone="hidden" className="**:whitespace-normal">
-        {backups ? (
+        {health?.backups ? (
           <Link href={`/clusters/${cluster.id}/backups/tables`}>
-            <VerdictBadge verdict={backups} />
+            <VerdictBadge verdict={health.backups} />
           </Link>
         ) : (
           '—'
@@ -155,7 +154,7 @@ export function ClusterTable({
   /** The background polling interval. */
   pollS?: number;
 }) {
-  const verdicts = useVerdicts(clusters);
+  const verdicts = useVerdicts() ?? {};
   const isOutdated = useOutdated(pollS);
   const t = useT();
   const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
@@ -234,7 +233,7 @@ export function ClusterTable({
             summary={summary}
             alerts={alerts}
             version={version}
-            backups={verdicts[cluster.id]?.backups}
+            health={verdicts[cluster.id]}
             withLeader={withLeader}
             outdated={summary !== undefined && isOutdated(summary)}
           />

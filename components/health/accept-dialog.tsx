@@ -1,9 +1,9 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { DateField } from '@/components/form/date-field';
-import { send } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
 import { TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
@@ -23,26 +23,19 @@ function dayIn(days: number): string {
 
 export function AcceptDialog({ clusterId, entry, onClose }: Props): ReactNode {
   const t = useT();
-  const [reason, setReason] = useState('');
-  const [day, setDay] = useState(() => dayIn(entry.level === 'critical' ? 1 : 30));
   const { key, level, subjects } = entry;
+  const form = useRequestForm('acceptRisk', {
+    values: { reason: '', day: dayIn(level === 'critical' ? 1 : 30) },
+    input: ({ reason, day }) => {
+      const endsAt = new Date(`${day}T23:59:59`).toJSON();
+      return { clusterId, key, level, subjects, reason, endsAt };
+    },
+    done: onClose,
+    success: { en: 'The risk is accepted.', zh: '已接受该风险。' },
+  });
   return (
     <Dialog open onClose={onClose} title={t({ en: 'Accept this risk', zh: '接受该风险' })}>
-      <ActionForm
-        send={() =>
-          send('acceptRisk', {
-            clusterId,
-            key,
-            level,
-            subjects,
-            reason,
-            endsAt: new Date(`${day}T23:59:59`).toISOString(),
-          })
-        }
-        done={onClose}
-        success={{ en: 'The risk is accepted.', zh: '已接受该风险。' }}
-        verb={{ en: 'Accept', zh: '接受' }}
-      >
+      <ActionForm form={form} verb={{ en: 'Accept', zh: '接受' }}>
         <p className="font-semibold">{t(entry.title)}</p>
         <p className="text-muted">
           {t({
@@ -50,23 +43,14 @@ export function AcceptDialog({ clusterId, entry, onClose }: Props): ReactNode {
             zh: '该问题仍会列出，但不再影响健康结论。到期、影响范围扩大或级别升高后，将重新计入。相关告警照常发送。',
           })}
         </p>
-        <TextField
-          field="reason"
-          required
-          maxLength={500}
-          label={t({ en: 'Reason', zh: '原因' })}
-          value={reason}
-          onChange={(event) => setReason(event.target.value)}
-        />
+        <TextField {...form.field('reason')} required label={{ en: 'Reason', zh: '原因' }} />
         <DateField
           required
           kind="day"
-          field="endsAt"
+          {...form.field('day', 'endsAt')}
           min={dayIn(0)}
           max={dayIn(365)}
-          label={t({ en: 'End date', zh: '截止日期' })}
-          value={day}
-          onChange={setDay}
+          label={{ en: 'End date', zh: '截止日期' }}
         />
       </ActionForm>
     </Dialog>

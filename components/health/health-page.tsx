@@ -1,7 +1,6 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { send } from '@/components/form/use-action';
 import { shownError } from '@/components/form/use-request';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FoldRow } from '@/components/ui/fold-row';
@@ -25,8 +24,8 @@ interface Props {
 
 export function HealthPage({ clusterId, mayOperate, children }: Props): ReactNode {
   const t = useT();
-  const { data: health, error, refetch } = useHealth(clusterId);
-  const { rows, dialogs } = useEntryRows(clusterId, mayOperate, refetch);
+  const { data: health, error } = useHealth(clusterId);
+  const { rows, dialogs } = useEntryRows(clusterId, mayOperate);
   const checking = <Spinner label={t({ en: 'Checking…', zh: '正在检查…' })} />;
   // An old list could show a failing cluster as healthy.
   if (error) return <ErrorNotice error={shownError(error)} />;
@@ -57,7 +56,7 @@ export function HealthPage({ clusterId, mayOperate, children }: Props): ReactNod
           <>
             {health.checking ? checking : null}
             {mayOperate ? (
-              <SendButton kind="plain" send={() => send('checkHealth', { clusterId })} done={refetch}>
+              <SendButton name="checkHealth" input={{ clusterId }}>
                 {t({ en: 'Check now', zh: '立即检查' })}
               </SendButton>
             ) : null}

@@ -2,7 +2,7 @@
 
 import { Square, XCircle } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useProblems } from '@/components/monitoring/overview/use-problems';
+import { useOutages } from '@/components/monitoring/overview/use-outages';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
@@ -76,11 +76,11 @@ function LastRow({ health, omitted }: { health: Health; omitted: number }): Reac
   );
 }
 
-function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode {
+export default function OverviewAnswers({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode {
   const t = useT();
   const { data: health = initial, error } = useHealth(clusterId);
   const nodes = useLiveCluster(clusterId)?.nodes ?? [];
-  const { outages } = useProblems(clusterId, nodes);
+  const outages = useOutages(clusterId, nodes);
   // Old answers could show a failing cluster as working.
   if (!health || error)
     return (
@@ -126,8 +126,4 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
       <LastRow health={health} omitted={Math.max(0, lines.length - MOST_LINES)} />
     </AnswersPanel>
   );
-}
-
-export default function OverviewAnswers(props: Props): ReactNode {
-  return <Current {...props} />;
 }

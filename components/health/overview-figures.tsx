@@ -29,8 +29,9 @@ interface TileProps {
   children: ReactNode;
 }
 
-const tile = 'flex min-w-0 grow basis-[30%] xl:basis-0 flex-col gap-0.5 bg-panel px-3 py-1 xl:py-2.5';
-const small = 'truncate text-xs text-muted';
+const tile =
+  'flex min-w-0 grow basis-2/5 md:basis-[30%] xl:basis-0 flex-col gap-0.5 bg-panel px-3 py-1 xl:py-2.5';
+const small = 'text-xs md:truncate text-muted';
 
 const inks: Partial<Record<Tone, string>> = { attention: 'text-attention', failed: 'text-failed' };
 
@@ -42,7 +43,7 @@ function Tile({ label, tone, detail, more = detail, href, isMinor, children }: T
       <span className={small}>{t(label)}</span>
       <span className={cx('flex items-center gap-1.5 font-semibold text-lg leading-6', inks[tone])}>
         {inks[tone] ? <ToneIcon tone={tone} /> : null}
-        <span className="truncate">{children}</span>
+        <span className="md:truncate">{children}</span>
       </span>
       <span className={small}>{detail ? t(detail) : null}</span>
     </>

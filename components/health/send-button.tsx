@@ -1,21 +1,24 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
-import { Button, type ButtonKind } from '@/components/ui/button';
+import { type Noted, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 
-export function SendButton(props: {
-  send: Action<void, unknown>;
-  done: () => unknown;
-  kind: ButtonKind;
+type Name = 'checkHealth' | 'closeDirectories' | 'withdrawRisk';
+
+interface Props<N extends Name> {
+  name: N;
+  input: Noted<N>;
   children: ReactNode;
-}): ReactNode {
-  const { run, busy, error } = useAction(props.send, { done: () => props.done() });
+}
+
+export function SendButton<N extends Name>({ name, input, children }: Props<N>): ReactNode {
+  const { run, busy, error } = useAction(name);
   return (
     <>
-      <Button small kind={props.kind} busy={busy} onClick={() => run()}>
-        {props.children}
+      <Button small busy={busy} onClick={() => run(input)}>
+        {children}
       </Button>
       <ErrorNotice error={error} />
     </>

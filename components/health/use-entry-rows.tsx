@@ -1,7 +1,6 @@
 'use client';
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { send } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { useShortList } from '@/components/ui/short-list';
@@ -36,7 +35,7 @@ function EntryList({ label, children }: { label: string; children: ReactNode[] }
 }
 
 /** Lists Health's entries with their buttons. All lists of a page share the dialogs. */
-export function useEntryRows(clusterId: string, mayOperate: boolean, refetch: () => unknown): EntryRows {
+export function useEntryRows(clusterId: string, mayOperate: boolean): EntryRows {
   const t = useT();
   const [accepting, setAccepting] = useState<HealthEntry>();
   const [isMoving, setMoving] = useState(false);
@@ -59,7 +58,7 @@ export function useEntryRows(clusterId: string, mayOperate: boolean, refetch: ()
   };
   const closeButton = ({ fix }: HealthEntry): ReactNode =>
     mayOperate ? (
-      <SendButton kind="plain" send={() => send('closeDirectories', { clusterId })} done={refetch}>
+      <SendButton name="closeDirectories" input={{ clusterId }}>
         {t(fix.label)}
       </SendButton>
     ) : null;
@@ -72,11 +71,7 @@ export function useEntryRows(clusterId: string, mayOperate: boolean, refetch: ()
       {entries.map((entry) => (
         <EntryRow key={entry.key} entry={entry} ownFix={(buttons[entry.key] ?? rebuildButton)(entry)}>
           {mayOperate && entry.accepted ? (
-            <SendButton
-              kind="plain"
-              send={() => send('withdrawRisk', { clusterId, key: entry.key })}
-              done={refetch}
-            >
+            <SendButton name="withdrawRisk" input={{ clusterId, key: entry.key }}>
               {t({ en: 'Stop accepting', zh: '撤销接受' })}
             </SendButton>
           ) : null}
@@ -91,20 +86,12 @@ export function useEntryRows(clusterId: string, mayOperate: boolean, refetch: ()
   );
   const dialogs = (
     <>
-      {' '}
       {isMoving ? <MoveDataDialog clusterId={clusterId} onClose={() => setMoving(false)} /> : null}
       {mayOperate && rebuilding.length > 0 ? (
         <RebuildDialog clusterId={clusterId} hosts={rebuilding} onClose={() => setRebuilding([])} />
       ) : null}
       {mayOperate && accepting ? (
-        <AcceptDialog
-          clusterId={clusterId}
-          entry={accepting}
-          onClose={() => {
-            setAccepting(undefined);
-            void refetch();
-          }}
-        />
+        <AcceptDialog clusterId={clusterId} entry={accepting} onClose={() => setAccepting(undefined)} />
       ) : null}
     </>
   );

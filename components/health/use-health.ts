@@ -2,11 +2,11 @@
 
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
+import { tabQueries } from '@/components/form/outdate';
 import { useHealthQuery } from '@/components/monitoring/status/use-health-query';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
 import { liveState } from '@/lib/health/live-state';
 import type { HealthView } from '@/lib/health/types';
-import { shareVerdict } from './verdict-store';
 
 /** Reads a cluster's health regularly, and whenever its nodes, alerts or runs change. */
 export function useHealth(clusterId: string): UseQueryResult<HealthView> {
@@ -24,7 +24,9 @@ export function useHealth(clusterId: string): UseQueryResult<HealthView> {
     void refetch();
   }, [refetch, state, hasData]);
   useEffect(() => {
-    if (data) shareVerdict(data);
+    // The badge in the header must not contradict the page.
+    if (data)
+      tabQueries.setQueriesData({ queryKey: ['listVerdicts', { clusterId: data.clusterId }] }, [data]);
   }, [data]);
   return query;
 }

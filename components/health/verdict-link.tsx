@@ -1,22 +1,20 @@
 'use client';
 
-import { type ReactNode, useEffect, useState } from 'react';
-import { useLiveSummary } from '@/components/monitoring/status/use-live';
+import type { ReactNode } from 'react';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { besideBadge } from '@/lib/health/groups';
-import { liveState } from '@/lib/health/live-state';
 import type { HealthSummary } from '@/lib/health/types';
 import { verdictWords } from '@/lib/health/words';
 import type { Availability } from '@/lib/state/answers';
 import { healthTones } from './tones';
-import { watchVerdict } from './verdict-store';
+import { useVerdicts } from './use-verdicts';
 
 interface Props {
   clusterId: string;
-  initial?: HealthSummary | undefined;
+  summary?: HealthSummary | undefined;
   /** A run is changing the cluster as planned, so the question is whether clients can write. */
   inRun?: boolean;
 }
@@ -28,12 +26,8 @@ const writeWords: Record<Availability, [Tone, Text]> = {
   unknown: ['plain', { en: 'Checking writes', zh: '正在确认能否写入' }],
 };
 
-export default function VerdictLink({ clusterId, initial, inRun }: Props): ReactNode {
+export function VerdictLink({ clusterId, summary, inRun }: Props): ReactNode {
   const t = useT();
-  const [summary, setSummary] = useState(initial);
-  const state = liveState(useLiveSummary(clusterId));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new live state calls for a new verdict
-  useEffect(() => watchVerdict(clusterId, setSummary), [clusterId, state]);
   const accepted = summary?.verdict === 'healthy' ? summary.counts.accepted : 0;
   const [tone, writes] = inRun && summary?.answers ? writeWords[summary.answers.service.writes] : [];
   const beside = summary && !writes && besideBadge(summary);
@@ -60,4 +54,12 @@ export default function VerdictLink({ clusterId, initial, inRun }: Props): React
       ) : null}
     </Link>
   );
+}
+
+export default function CurrentVerdict({
+  initial,
+  ...props
+}: Omit<Props, 'summary'> & { initial?: Props['summary'] }): ReactNode {
+  const verdicts = useVerdicts(props.clusterId);
+  return <VerdictLink {...props} summary={verdicts ? verdicts[props.clusterId] : initial} />;
 }

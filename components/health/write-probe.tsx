@@ -1,6 +1,6 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -15,12 +15,11 @@ interface Props {
 
 export function WriteProbe({ clusterId, enabled, mayChange }: Props): ReactNode {
   const t = useT();
-  const [isOn, setOn] = useState(enabled);
-  const { run, busy, error } = useAction('setWriteProbe', { done: () => setOn(!isOn) });
+  const { run, busy, error } = useAction('setWriteProbe');
   return (
     <FoldRow
       title={t(
-        isOn
+        enabled
           ? { en: 'Write probe: on', zh: '写入探测：已开启' }
           : { en: 'Write probe: off', zh: '写入探测：已关闭' },
       )}
@@ -33,8 +32,8 @@ export function WriteProbe({ clusterId, enabled, mayChange }: Props): ReactNode 
           })}
         </p>
         {mayChange ? (
-          <Button small busy={busy} onClick={() => run({ clusterId, enabled: !isOn })}>
-            {t(isOn ? { en: 'Turn off', zh: '关闭' } : { en: 'Turn on', zh: '开启' })}
+          <Button small busy={busy} onClick={() => run({ clusterId, enabled: !enabled })}>
+            {t(enabled ? { en: 'Turn off', zh: '关闭' } : { en: 'Turn on', zh: '开启' })}
           </Button>
         ) : null}
         <ErrorNotice error={error} />

@@ -18,7 +18,7 @@ import { isSetting } from './settings';
 import { payloadOf, reviewedOf } from './store';
 
 /** A request, reviewed again for its approver. */
-export interface ReviewNow {
+interface ReviewNow {
   /** Absent if the request could not be examined. */
   review: StoredReview | undefined;
   /** What differs from the requester's review. */

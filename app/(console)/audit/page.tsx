@@ -10,6 +10,7 @@ import { auditPage } from '@/lib/entry/audit/entries';
 import { shownEntry } from '@/lib/entry/audit/shown-entry';
 import { pageUser } from '@/lib/identity/auth/session';
 import { AuditFilter, auditActions } from '@/lib/platform/audit/queries';
+import { auditSentence } from '@/lib/platform/audit/sentences';
 
 export const metadata: Metadata = { title: 'Audit · 审计' };
 
@@ -69,7 +70,11 @@ export default async function AuditPage({ searchParams }: { searchParams: Promis
         }
       />
       <Panel>
-        <AuditFilterForm filter={filter} housekeeping={housekeeping} actions={actions} />
+        <AuditFilterForm
+          filter={filter}
+          housekeeping={housekeeping}
+          actions={actions.map((id) => ({ id, name: auditSentence({ action: id }, locale) }))}
+        />
         {rows.length > 0 ? (
           <AuditTable entries={rows.map((row) => shownEntry(row, locale))} />
         ) : (

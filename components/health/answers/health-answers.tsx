@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { useProblems } from '@/components/monitoring/overview/use-problems';
+import { useOutages } from '@/components/monitoring/overview/use-outages';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { useT } from '@/lib/core/i18n/client';
 import type { Answers, Incident } from '@/lib/state/answers';
@@ -22,7 +22,7 @@ interface Props {
 export function HealthAnswers({ clusterId, answers, mayOperate, details }: Props): ReactNode {
   const t = useT();
   const nodes = useLiveCluster(clusterId)?.nodes ?? [];
-  const { outages } = useProblems(clusterId, nodes);
+  const outages = useOutages(clusterId, nodes);
   const tolerance = presentTolerance(
     answers.service,
     answers.incidents.some(({ cause }) => cause === 'host-unreachable' || cause === 'host-lost'),

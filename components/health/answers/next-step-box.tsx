@@ -50,8 +50,12 @@ function StepRow({ step, heading, button, onReview }: RowProps): ReactNode {
         ))}
       </div>
       {hasButton ? (
-        <Button kind={button} className="max-w-full" onClick={() => onReview(step)}>
-          <span className="truncate">{t(label)}…</span>
+        <Button
+          kind={button}
+          className="max-w-full max-md:h-auto! max-md:py-1"
+          onClick={() => onReview(step)}
+        >
+          <span className="max-md:whitespace-normal md:truncate">{t(label)}…</span>
         </Button>
       ) : null}
       {page ? (

@@ -1,7 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { languageNames } from '@/components/alerts/words';
 import { useAction } from '@/components/form/use-action';
 import { describeSchedule } from '@/components/table-backups/backup/schedule';
@@ -16,9 +15,6 @@ import type { ReportsView } from '@/lib/health/reports/queries';
 import { DeliveryBadge } from './delivery-badge';
 import { ReportTable } from './report-table';
 import { ScheduleForm } from './schedule-form';
-
-const BUSY_MS = 2000;
-const RETRYING_MS = 15_000;
 
 function ScheduleSummary({ view: { schedule, channels } }: { view: ReportsView }): ReactNode {
   const t = useT();
@@ -55,8 +51,7 @@ function ScheduleSummary({ view: { schedule, channels } }: { view: ReportsView }
 
 function CreateButton({ view }: { view: ReportsView }): ReactNode {
   const t = useT();
-  const router = useRouter();
-  const { run, busy, error } = useAction('createHealthReport', { done: () => router.refresh() });
+  const { run, busy, error } = useAction('createHealthReport');
   return (
     <>
       <ErrorNotice error={error} />
@@ -90,27 +85,10 @@ export function ReportsPage({
   maySchedule: boolean;
 }): ReactNode {
   const t = useT();
-  const router = useRouter();
   const view = labelled(given, t({ en: 'Alert channel', zh: '通知渠道' }));
   const [isEditing, setEditing] = useState(false);
-  const states = view.rows.flatMap(({ deliveries }) => deliveries.map(({ state }) => state));
-  const isBusy = view.isCreating || states.includes('waiting');
-  const isRetrying = states.includes('retrying');
-  const dueAt = view.schedule?.dueAt ?? Number.POSITIVE_INFINITY;
-  useEffect(() => {
-    const timer = setInterval(
-      () => {
-        if (isBusy || isRetrying || dueAt <= Date.now()) router.refresh();
-      },
-      isBusy ? BUSY_MS : RETRYING_MS,
-    );
-    return () => clearInterval(timer);
-  }, [router, isBusy, isRetrying, dueAt]);
+  const isRetrying = view.rows.some(({ deliveries }) => deliveries.some(({ state }) => state === 'retrying'));
   const edit = t({ en: 'Edit schedule', zh: '编辑计划' });
-  const saved = () => {
-    setEditing(false);
-    router.refresh();
-  };
   return (
     <div className="flex flex-col gap-3">
       <Panel
@@ -151,7 +129,7 @@ export function ReportsPage({
         <ReportTable view={view} />
       </Panel>
       <Dialog open={isEditing} onClose={() => setEditing(false)} title={edit}>
-        {isEditing ? <ScheduleForm view={view} done={saved} /> : null}
+        {isEditing ? <ScheduleForm view={view} done={() => setEditing(false)} /> : null}
       </Dialog>
     </div>
   );

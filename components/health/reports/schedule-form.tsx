@@ -1,13 +1,12 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { languageNames } from '@/components/alerts/words';
 import { ActionForm } from '@/components/form/action-form';
-import { fieldsOf } from '@/components/form/fields-of';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { ZoneField } from '@/components/form/zone-field';
 import { ScheduleField } from '@/components/table-backups/backup/schedule-field';
-import { CheckboxField, SelectField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, SelectField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { typedForm } from '@/lib/core/format/offset-zone';
@@ -24,44 +23,41 @@ const labels = {
 
 export function ScheduleForm({ view, done }: { view: ReportsView; done: () => void }): ReactNode {
   const t = useT();
-  const save = useSave('setHealthReportSchedule', view.saved);
-  const defaults = {
+  const defaults: ReportSettings = {
     // Feishu limits messages on the hour.
     cron: '7 8 * * *',
     timeZone: typedForm(useZone()),
     language: useLocale(),
     channelIds: [],
   };
-  const [draft, setDraft] = useState<ReportSettings>(view.schedule?.settings ?? defaults);
-  const set = (change: Partial<ReportSettings>) => setDraft({ ...draft, ...change });
   const channels = view.channels.filter(({ obstacle }) => !obstacle || obstacle === 'off');
-  const channelIds = channels.map(({ id }) => id).filter((id) => draft.channelIds.includes(id));
+  const form = useRequestForm('setHealthReportSchedule', {
+    values: view.schedule?.settings ?? defaults,
+    read: view.saved,
+    input: (settings) => ({
+      ...settings,
+      channelIds: channels.map(({ id }) => id).filter((id) => settings.channelIds.includes(id)),
+      clusterId: view.clusterId,
+    }),
+    done,
+    success: { en: 'Schedule saved.', zh: '计划已保存。' },
+  });
+  const { timeZone, channelIds } = form.values;
   return (
-    <ActionForm
-      send={() => save({ ...draft, channelIds, clusterId: view.clusterId })}
-      done={done}
-      success={{ en: 'Schedule saved.', zh: '计划已保存。' }}
-    >
+    <ActionForm form={form}>
       <div className="grid gap-3 md:grid-cols-2">
-        <ScheduleField
-          labels={labels}
-          value={draft.cron}
-          timeZone={draft.timeZone}
-          field="cron"
-          onChange={(cron) => set({ cron })}
-        />
-        <ZoneField value={draft.timeZone} onChange={(timeZone) => set({ timeZone })} />
-        <SelectField label={t({ en: 'Language', zh: '语言' })} {...fieldsOf(draft, set)('language')}>
+        <ScheduleField {...form.field('cron')} labels={labels} timeZone={timeZone} />
+        <ZoneField {...form.field('timeZone')} />
+        <SelectField label={{ en: 'Language', zh: '语言' }} {...form.field('language')}>
           <WordOptions words={languageNames} />
         </SelectField>
       </div>
-      <fieldset className="flex flex-col gap-1">
-        <legend className="font-medium">{t({ en: 'Send to', zh: '发送到' })}</legend>
+      <FieldGroup {...form.group('channelIds')} label={{ en: 'Send to', zh: '发送到' }}>
         {channels.map(({ id, name, obstacle }) => (
           <CheckboxField
             key={id}
             checked={channelIds.includes(id)}
-            onChange={() => set({ channelIds: toggled(channelIds, id) })}
+            onChange={() => form.set({ channelIds: toggled(channelIds, id) })}
           >
             {name} <DeliveryBadge state={obstacle} />
           </CheckboxField>
@@ -82,7 +78,7 @@ export function ScheduleForm({ view, done }: { view: ReportsView; done: () => vo
             })}
           </p>
         ) : null}
-      </fieldset>
+      </FieldGroup>
     </ActionForm>
   );
 }

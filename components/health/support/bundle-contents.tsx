@@ -20,13 +20,12 @@ import { TextDialog } from './text-dialog';
 interface Props {
   clusterId: string;
   bundle: BundleView;
-  onChange: () => unknown;
 }
 
-export function BundleContents({ clusterId, bundle, onChange }: Props) {
+export function BundleContents({ clusterId, bundle }: Props) {
   const t = useT();
   const [shown, setShown] = useState<string>();
-  const { run, busy, error } = useAction('deleteSupportBundle', { done: onChange });
+  const { run, busy, error } = useAction('deleteSupportBundle');
   const { id: bundleId, state, files, gaps, failure } = bundle;
   const size = formatBytes(files.reduce((sum, { bytes }) => sum + bytes, 0));
   const total = t({ en: `${counted(files.length, 'file')}, ${size}`, zh: `${files.length} 个文件，${size}` });

@@ -1,18 +1,18 @@
 'use client';
 
-import { useState } from 'react';
 import { DateField } from '@/components/form/date-field';
-import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { fieldValue } from '@/components/operations/review/start-terms';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { CheckboxField, SelectField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, SelectField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { toggled } from '@/components/ui/toggled';
 import { formatBytes } from '@/lib/core/format/units';
 import { instantsOf } from '@/lib/core/format/wall-time';
 import { useT, useZone } from '@/lib/core/i18n/client';
+import { isoDate } from '@/lib/core/input/typed-date';
 import type { Text } from '@/lib/core/text';
 import { type BundleView, limits } from '@/lib/health/support/types';
 
@@ -30,32 +30,31 @@ interface Props {
   aliases: string[];
   node: string | undefined;
   state: BundleView['state'] | undefined;
-  onChange: () => unknown;
 }
 
-export function BundleForm({ clusterId, aliases, node, state, onChange }: Props) {
+export function BundleForm({ clusterId, aliases, node, state }: Props) {
   const t = useT();
   const zone = useZone();
-  const [chosen, setChosen] = useState(node ? [node] : aliases.length > limits.nodes ? [] : aliases);
-  const [minutes, setMinutes] = useState(60);
-  const [from, setFrom] = useState(() => fieldValue(Date.now() - 3_600_000, zone));
-  const [to, setTo] = useState(() => fieldValue(Date.now(), zone));
-  const [jobLogs, setJobLogs] = useState(false);
-  const { run, busy, error } = useAction('collectSupportBundle', { done: onChange });
-  const instants = (value: string) => instantsOf(Date.parse(`${value}Z`), zone);
-  const submit = () => {
-    const range = minutes === CUSTOM ? { from: instants(from).first, to: instants(to).last } : { minutes };
-    run({ clusterId, aliases: chosen, range, jobLogs });
-  };
-  const blocked =
-    ((chosen.length === 0 || chosen.length > limits.nodes) &&
-      t({ en: `Select 1 to ${limits.nodes} nodes.`, zh: `请选择 1 至 ${limits.nodes} 个节点。` })) ||
-    (minutes === CUSTOM &&
-      !(Date.parse(`${from}Z`) < Date.parse(`${to}Z`)) &&
-      t({ en: 'Enter a start and a later end.', zh: '请填写起止时间，且结束时间须晚于开始时间。' }));
+  const instants = (value: string) =>
+    isoDate(value, 'moment') ? instantsOf(Date.parse(`${value}Z`), zone) : undefined;
+  const form = useRequestForm('collectSupportBundle', {
+    values: {
+      aliases: node ? [node] : aliases.length > limits.nodes ? [] : aliases,
+      minutes: 60,
+      from: fieldValue(Date.now() - 3_600_000, zone),
+      to: fieldValue(Date.now(), zone),
+      jobLogs: false,
+    },
+    input({ minutes, from, to, ...rest }) {
+      // A time that cannot be read is refused by its own field.
+      const custom = { from: instants(from)?.first ?? 0, to: instants(to)?.last ?? 0 };
+      return { ...rest, clusterId, range: minutes === CUSTOM ? custom : { minutes } };
+    },
+  });
+  const { aliases: chosen, minutes } = form.values;
   return (
     <Panel title={t({ en: 'Support bundle', zh: '诊断包' })}>
-      <Form className="flex flex-col gap-3 p-4" onSubmit={submit}>
+      <Form form={form} className="flex flex-col gap-3 p-4">
         <p className="max-w-3xl text-muted">
           {t({
             en: 'One zip file for DolphinDB’s support, with logs, configuration, host facts, runs, health, compatibility and stack traces. It also works while DolphinDB is down. Deck removes secrets and sends nothing anywhere.',
@@ -63,32 +62,31 @@ export function BundleForm({ clusterId, aliases, node, state, onChange }: Props)
           })}
         </p>
         {aliases.length > 1 ? (
-          <fieldset>
-            <legend className="mb-1 font-medium">{t({ en: 'Nodes', zh: '节点' })}</legend>
-            <div className="flex max-h-40 flex-wrap gap-x-5 gap-y-1 overflow-y-auto">
+          <FieldGroup
+            {...form.group('aliases')}
+            label={{ en: 'Nodes', zh: '节点' }}
+            className="flex max-h-40 flex-wrap gap-x-5 gap-y-1 overflow-y-auto"
+          >
+            <CheckboxField
+              label={{ en: 'All', zh: '全部' }}
+              checked={chosen.length === aliases.length}
+              onChange={(all) => form.set({ aliases: all ? aliases : [] })}
+            />
+            {aliases.map((alias) => (
               <CheckboxField
-                checked={chosen.length === aliases.length}
-                onChange={(all) => setChosen(all ? aliases : [])}
-              >
-                {t({ en: 'All', zh: '全部' })}
-              </CheckboxField>
-              {aliases.map((alias) => (
-                <CheckboxField
-                  key={alias}
-                  checked={chosen.includes(alias)}
-                  onChange={() => setChosen(toggled(chosen, alias))}
-                >
-                  {alias}
-                </CheckboxField>
-              ))}
-            </div>
-          </fieldset>
+                key={alias}
+                label={alias}
+                checked={chosen.includes(alias)}
+                onChange={() => form.set({ aliases: toggled(chosen, alias) })}
+              />
+            ))}
+          </FieldGroup>
         ) : null}
         <div className="flex flex-wrap gap-3">
           <SelectField
-            label={t({ en: 'Time range', zh: '时间范围' })}
-            value={minutes}
-            onChange={(e) => setMinutes(Number(e.target.value))}
+            label={{ en: 'Time range', zh: '时间范围' }}
+            {...form.field('minutes')}
+            onChange={(e) => form.set({ minutes: Number(e.target.value) })}
           >
             {ranges.map(([value, name]) => (
               <option key={value} value={value}>
@@ -100,43 +98,39 @@ export function BundleForm({ clusterId, aliases, node, state, onChange }: Props)
             <>
               <DateField
                 kind="moment"
-                field="range"
-                label={t({ en: `From (${zone})`, zh: `开始（${zone}）` })}
-                value={from}
-                onChange={setFrom}
+                required
+                {...form.field('from', 'range')}
+                label={{ en: `From (${zone})`, zh: `开始（${zone}）` }}
               />
               <DateField
                 kind="moment"
-                field="range.to"
-                label={t({ en: `To (${zone})`, zh: `结束（${zone}）` })}
-                value={to}
-                onChange={setTo}
+                required
+                {...form.field('to', 'range.to')}
+                label={{ en: `To (${zone})`, zh: `结束（${zone}）` }}
               />
             </>
           ) : null}
         </div>
-        <CheckboxField checked={jobLogs} onChange={setJobLogs}>
+        <CheckboxField {...form.box('jobLogs')}>
           {t({
             en: 'Include job logs, which contain users’ queries',
             zh: '包含作业日志（其中有用户的查询语句）',
           })}
         </CheckboxField>
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={form.error} />
         <div className="flex flex-wrap items-center gap-3">
           <Button
             type="submit"
             kind={state === 'ready' ? 'plain' : 'primary'}
-            busy={busy || state === 'collecting'}
-            blocked={blocked}
+            busy={form.busy || state === 'collecting'}
           >
             {t(state === 'ready' ? { en: 'Collect again', zh: '重新收集' } : { en: 'Collect', zh: '收集' })}
           </Button>
           <span className="text-sm text-muted">
-            {blocked ||
-              t({
-                en: `At most ${formatBytes(limits.logBytes)} per log and ${formatBytes(limits.allLogsBytes)} for all logs. The newest entries are kept.`,
-                zh: `单个日志最多 ${formatBytes(limits.logBytes)}，合计最多 ${formatBytes(limits.allLogsBytes)}，超出时保留最新内容。`,
-              })}
+            {t({
+              en: `At most ${formatBytes(limits.logBytes)} per log and ${formatBytes(limits.allLogsBytes)} for all logs. The newest entries are kept.`,
+              zh: `单个日志最多 ${formatBytes(limits.logBytes)}，合计最多 ${formatBytes(limits.allLogsBytes)}，超出时保留最新内容。`,
+            })}
           </span>
         </div>
       </Form>

@@ -45,10 +45,9 @@ interface Props {
   aliases: string[];
   node: string | undefined;
   traces: Traces | undefined;
-  onChange: () => unknown;
 }
 
-export function StackTraces({ clusterId, aliases, node, traces, onChange }: Props) {
+export function StackTraces({ clusterId, aliases, node, traces }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const [alias, setAlias] = useState(node ?? aliases[0] ?? '');
@@ -57,10 +56,7 @@ export function StackTraces({ clusterId, aliases, node, traces, onChange }: Prop
   const list = useShortList(traces ?? [], { size: 5 });
   const close = () => setAsking(false);
   const { run, busy, error } = useAction('takeStackTrace', {
-    done: () => {
-      close();
-      return onChange();
-    },
+    done: close,
     failed: close,
     success: { en: 'Stack trace saved', zh: '堆栈已保存' },
   });

@@ -14,21 +14,22 @@ interface Props {
 }
 
 export function SupportPage({ clusterId, aliases, node }: Props) {
-  const { data, error, refetch } = useRequest(
+  const { data, error } = useRequest(
     'getSupport',
     { clusterId },
     {
       refetchInterval: ({ state }) => (state.data?.bundle?.state === 'collecting' ? 1000 : 30_000),
     },
   );
-  const shared = { clusterId, onChange: () => refetch() };
-  const traces = <StackTraces {...shared} aliases={aliases} node={node} traces={data?.traces} />;
+  const traces = <StackTraces clusterId={clusterId} aliases={aliases} node={node} traces={data?.traces} />;
   return (
     <div className="flex flex-col gap-4">
       {error ? <ErrorNotice error={shownError(error)} /> : null}
       {node ? traces : null}
-      <BundleForm {...shared} aliases={aliases} node={node} state={data?.bundle?.state} />
-      {data?.bundle ? <BundleContents key={data.bundle.id} {...shared} bundle={data.bundle} /> : null}
+      <BundleForm clusterId={clusterId} aliases={aliases} node={node} state={data?.bundle?.state} />
+      {data?.bundle ? (
+        <BundleContents key={data.bundle.id} clusterId={clusterId} bundle={data.bundle} />
+      ) : null}
       {node ? null : traces}
     </div>
   );

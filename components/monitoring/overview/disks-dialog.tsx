@@ -1,7 +1,7 @@
 'use client';
 
-import { useEffect, useRef, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { useState } from 'react';
+import { shownError, useCheck } from '@/components/form/use-request';
 import {
   AddVolumeDialog,
   BalanceDialog,
@@ -16,7 +16,6 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td } from '@/components/ui/table';
-import type { ControlledReview } from '@/lib/change-control/start';
 import { useT } from '@/lib/core/i18n/client';
 import type { MoveShown } from '@/lib/operations/disks/move-facts';
 
@@ -32,15 +31,9 @@ const heads = [
 export default function DisksDialog({ clusterId, alias, onClose }: OnNode) {
   const t = useT();
   const [task, setTask] = useState<Task>();
-  const [review, setReview] = useState<ControlledReview>();
-  const listing = useAction('reviewOperation', { done: setReview });
-  const asked = useRef(false);
-  useEffect(() => {
-    // The review of a move lists the directories even without a destination.
-    const input = { clusterId, alias, to: '' };
-    if (!asked.current) listing.run({ kind: 'move-directory', input });
-    asked.current = true;
-  });
+  // The review of a move lists the directories even without a destination.
+  const listing = { kind: 'move-directory', input: { clusterId, alias, to: '' } } as const;
+  const { data: review, error, isFetching } = useCheck('reviewOperation', listing);
   const common = { clusterId, alias, onClose: () => setTask(undefined) };
   if (task === 'add') return <AddVolumeDialog {...common} />;
   if (task === 'balance') return <BalanceDialog {...common} />;
@@ -62,8 +55,8 @@ export default function DisksDialog({ clusterId, alias, onClose }: OnNode) {
   return (
     <Dialog open wide title={title} onClose={onClose}>
       <div className="flex flex-col gap-3">
-        <ErrorNotice error={listing.error} />
-        {listing.busy ? <Spinner label={t({ en: 'Checking the host…', zh: '正在查询主机…' })} /> : null}
+        <ErrorNotice error={error ? shownError(error) : undefined} />
+        {isFetching ? <Spinner label={t({ en: 'Checking the host…', zh: '正在查询主机…' })} /> : null}
         {review && !shown ? <FindingList findings={review.findings} /> : null}
         {shown?.open ? (
           <Notice

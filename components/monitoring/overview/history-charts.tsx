@@ -57,12 +57,15 @@ interface History extends ChartData {
   span: [from: number, to: number];
 }
 
-async function history({ clusterId, alias, nodes, kinds, hours, until }: Props): Promise<History> {
+async function history(
+  { clusterId, alias, nodes, kinds, hours, until }: Props,
+  signal: AbortSignal,
+): Promise<History> {
   const to = until ?? Date.now();
   const from = Math.round(to - hours * hourMs);
   const metrics = [...kinds.flatMap(({ lines }) => lines.map(({ metric }) => metric)), 'diskCapacity'].join();
   const input = { clusterId, alias, nodes: nodes?.join() || undefined, metrics, from, to };
-  return { ...(await read('readMetrics', input)), span: [from, to] };
+  return { ...(await read('readMetrics', input, signal)), span: [from, to] };
 }
 
 /** An outage can precede the first point, because nothing is recorded during it. */
@@ -127,12 +130,13 @@ function Chart({
   );
 }
 
-function Charts(props: Props) {
+/** Charts of metrics over time. Metrics without values are omitted. */
+export function HistoryCharts(props: Props): ReactNode {
   const { clusterId, alias, nodes, memoryLimit, kinds, hours, until, none, selected, onSelect } = props;
   const t = useT();
   const { data, error } = useQuery({
-    queryKey: ['history', clusterId, alias, nodes, hours, until],
-    queryFn: () => history(props),
+    queryKey: ['readMetrics', { clusterId, alias, nodes, hours, until }],
+    queryFn: ({ signal }) => history(props, signal),
     refetchInterval: until === undefined && renewMs * Math.min(hours, 30),
     placeholderData: (before) => before,
   });
@@ -179,9 +183,4 @@ function Charts(props: Props) {
       <EventList events={data.events} />
     </div>
   );
-}
-
-/** Charts of metrics over time. Metrics without values are omitted. */
-export function HistoryCharts(props: Props) {
-  return <Charts {...props} />;
 }

@@ -19,7 +19,7 @@ import { memoryLimitOf } from '@/lib/monitoring/overview/usage';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { ConsoleLink, configurationPath } from './node-links';
 import { NodeState } from './node-state';
-import { useProblems } from './use-problems';
+import { useOutages } from './use-outages';
 
 const DisksDialog = lazily(() => import('./disks-dialog'));
 const NodeCharts = lazily(() => import('./node-charts'));
@@ -117,7 +117,7 @@ export default function NodeDrawer(props: Props) {
   const when = useWhen();
   const [showsDisks, setShowsDisks] = useState(false);
   useShownNodes('drawer', [node.alias], nodes.length);
-  const outage = useProblems(clusterId, nodes).outages.find(({ alias }) => alias === node.alias);
+  const outage = useOutages(clusterId, nodes).find(({ alias }) => alias === node.alias);
   const since = node.since ? when.moment(node.since, Date.now()) : undefined;
   const link = 'touch text-accent hover:underline';
   const section = 'mt-5 mb-2 font-semibold';

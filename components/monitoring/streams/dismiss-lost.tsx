@@ -1,7 +1,6 @@
 'use client';
 
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField } from '@/components/ui/field';
@@ -18,18 +17,21 @@ interface Props {
 /** Confirms that a lost subscription was removed on purpose. Opens on mount. */
 export function DismissLost({ clusterId, path: { node, topic }, onClose }: Props) {
   const t = useT();
-  const [all, setAll] = useState(false);
-  const [always, setAlways] = useState(false);
-  const { run, busy, error } = useAction('dismissLostSubscriptions', { done: onClose });
+  // No value can be wrong.
+  const form = useRequestForm('dismissLostSubscriptions', {
+    values: { all: false, always: false },
+    input: ({ all, always }) => ({ clusterId, node, always, ...(!all && { topic }) }),
+    done: onClose,
+  });
   return (
     <ConfirmDialog
       kind="primary"
       open
       onClose={onClose}
-      onConfirm={() => run({ clusterId, node, always, ...(!all && { topic }) })}
+      onConfirm={() => form.ifValid(form.send)}
       title={t({ en: 'Stop expecting this subscription?', zh: '不再等待该订阅恢复？' })}
       action={t(dismissWord)}
-      busy={busy}
+      busy={form.busy}
     >
       <div className="flex flex-col gap-3">
         <p className="break-all font-mono text-sm">{topic}</p>
@@ -39,16 +41,16 @@ export function DismissLost({ clusterId, path: { node, topic }, onClose }: Props
             zh: 'Deck 将不再报告其丢失，节点本身不受影响。',
           })}
         </p>
-        <CheckboxField checked={all} onChange={setAll}>
+        <CheckboxField {...form.box('all')}>
           {t({ en: `Include all lost subscriptions of ${node}`, zh: `包括 ${node} 上所有丢失的订阅` })}
         </CheckboxField>
-        <CheckboxField checked={always} onChange={setAlways}>
+        <CheckboxField {...form.box('always')}>
           {t({
             en: 'It is removed regularly, such as after trading hours. Never report it as lost.',
             zh: '该订阅会定期取消（如收盘后），今后也不再报告丢失',
           })}
         </CheckboxField>
-        <ErrorNotice error={error} />
+        <ErrorNotice error={form.error} />
       </div>
     </ConfirmDialog>
   );

@@ -15,24 +15,13 @@ interface Props {
   clusterId: string;
   row: StreamsView['missing'][number];
   mayDismiss: boolean;
-  onDismissed: () => void;
 }
 
 /** What did not come back when a run restarted one node. */
-export function MissingWork({
-  clusterId,
-  row: { node, runId, text, scriptError },
-  mayDismiss,
-  onDismissed,
-}: Props) {
+export function MissingWork({ clusterId, row: { node, runId, text, scriptError }, mayDismiss }: Props) {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
-  const { run, busy, error } = useAction('dismissMissingWork', {
-    done: () => {
-      setAsking(false);
-      onDismissed();
-    },
-  });
+  const { run, busy, error } = useAction('dismissMissingWork', { done: () => setAsking(false) });
   return (
     <>
       <Notice

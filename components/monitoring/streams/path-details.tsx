@@ -14,13 +14,12 @@ interface Props {
   clusterId: string;
   path: PathRow;
   mayChange: boolean;
-  onChanged: () => void;
 }
 
 /** One subscription's state, whole error and history. */
-export default function PathDetails({ clusterId, path, mayChange, onChanged }: Props) {
+export default function PathDetails({ clusterId, path, mayChange }: Props) {
   const t = useT();
-  const { run, busy, error } = useAction('expectSubscription', { done: onChanged });
+  const { run, busy, error } = useAction('expectSubscription');
   const depth = amount(path.depth);
   const limit = amount(path.limit);
   return (

@@ -68,7 +68,7 @@ export function StreamsPage({ clusterId, initialFilter, mayDismiss }: Props) {
   const [opened, setOpened] = useState<PathRow>();
   const [dismissed, setDismissed] = useState<PathRow>();
   const query = { clusterId, filter: filter.slice(0, 200), offset };
-  const { data, error, refetch } = useRequest('getStreams', query, {
+  const { data, error } = useRequest('getStreams', query, {
     refetchInterval: ({ state }) => (state.data?.nodes.waiting ? 1000 : 3000),
     placeholderData: keepPreviousData,
   });
@@ -82,13 +82,7 @@ export function StreamsPage({ clusterId, initialFilter, mayDismiss }: Props) {
     <div className="flex flex-col gap-3">
       {error ? <ErrorNotice error={shownError(error)} /> : null}
       {data.missing.map((row) => (
-        <MissingWork
-          key={row.node}
-          clusterId={clusterId}
-          row={row}
-          mayDismiss={mayDismiss}
-          onDismissed={() => void refetch()}
-        />
+        <MissingWork key={row.node} clusterId={clusterId} row={row} mayDismiss={mayDismiss} />
       ))}
       <Missed
         missed={unread.rows}
@@ -138,23 +132,11 @@ export function StreamsPage({ clusterId, initialFilter, mayDismiss }: Props) {
       ) : null}
       {shown ? (
         <Drawer title={`${shown.table} → ${shown.node}`} onClose={() => setOpened(undefined)}>
-          <PathDetails
-            clusterId={clusterId}
-            path={shown}
-            mayChange={mayDismiss}
-            onChanged={() => void refetch()}
-          />
+          <PathDetails clusterId={clusterId} path={shown} mayChange={mayDismiss} />
         </Drawer>
       ) : null}
       {dismissed ? (
-        <DismissLost
-          clusterId={clusterId}
-          path={dismissed}
-          onClose={() => {
-            setDismissed(undefined);
-            void refetch();
-          }}
-        />
+        <DismissLost clusterId={clusterId} path={dismissed} onClose={() => setDismissed(undefined)} />
       ) : null}
     </div>
   );

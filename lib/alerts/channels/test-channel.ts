@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { testNotice } from '../delivery/compose';
 import { retryNow } from '../delivery/queue';
@@ -20,6 +21,7 @@ export async function testChannel(id: string, actor: Actor): Promise<Outcome> {
     details: { answer: outcome.answer },
   });
   await noteTest(id, outcome);
+  announce(['alerts']);
   if (sent.ok) await retryNow(id);
   return outcome;
 }

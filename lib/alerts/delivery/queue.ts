@@ -2,6 +2,7 @@
 import 'server-only';
 import type { Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import type { Alert, AlertIncident } from '@/lib/platform/db/generated/client';
 import type { AlertKind } from '../checks/list';
@@ -106,8 +107,9 @@ export async function updateQueued(rows: Queued[], data: Progress): Promise<void
   const alerts = among('alert');
   const announcements = among('announcement');
   if (alerts.length > 0) await db().alertDelivery.updateMany({ where: { id: { in: alerts } }, data });
-  if (announcements.length > 0)
-    await db().announcement.updateMany({ where: { id: { in: announcements } }, data });
+  if (announcements.length === 0) return;
+  await db().announcement.updateMany({ where: { id: { in: announcements } }, data });
+  announce(rows.some(isReport) ? ['alerts', 'health'] : ['alerts']);
 }
 
 /** Changes all events of a channel that wait for a retry. */

@@ -64,7 +64,9 @@ async function store(
   const report = JSON.parse(JSON.stringify(checks));
   await db().$transaction(async (tx) => {
     if ((await tx.cluster.count({ where: { id: clusterId } })) === 0) return;
-    await tx.inspection.upsert({ where: { clusterId }, create: { clusterId, report }, update: { report } });
+    // A retry often finds the same gaps, and each write renders the open pages again.
+    if (!dequal(report, (await tx.inspection.findUnique({ where: { clusterId } }))?.report))
+      await tx.inspection.upsert({ where: { clusterId }, create: { clusterId, report }, update: { report } });
     if (!licences) return;
     // The licence alerts judge these, together with the leader's.
     const earlier = (await probeNote(clusterId, 'licences', tx)) ?? [];

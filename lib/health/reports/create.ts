@@ -4,6 +4,7 @@ import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { statusSummaries } from '@/lib/monitoring/status/status';
 import type { Actor } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { checkNow } from '../check-now';
 import { healthOf } from '../health';
@@ -36,12 +37,14 @@ async function checkAndStore(clusterId: string, actor?: Actor): Promise<void> {
     logger().warn({ err: error, clusterId }, 'cannot create the health report');
     attempts().set(clusterId, { failure: { at: Date.now(), error } });
   }
+  announce(['health'], [clusterId]);
 }
 
 /** Runs all checks and reports on them, or joins the report in progress. Never throws: see `attemptOf`. */
 export function createReport(clusterId: string, actor?: Actor): Promise<void> {
   const running = attemptOf(clusterId).running ?? checkAndStore(clusterId, actor);
   attempts().set(clusterId, { running });
+  announce(['health'], [clusterId]);
   return running;
 }
 

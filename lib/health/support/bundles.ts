@@ -9,6 +9,7 @@ import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { AppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { collect } from './collect';
 import type { Contents } from './contents';
@@ -96,6 +97,7 @@ export async function startBundle(input: BundleInput, actor: Actor): Promise<voi
     expiry: setTimeout(drop, keepMs, key).unref(),
   };
   held().set(key, bundle);
+  announce(['health'], [clusterId]);
   collecting().add(bundle);
   const deadline = setTimeout(() => bundle.cancel.abort(), limits.collectMinutes * MINUTE).unref();
   const work = async () => {

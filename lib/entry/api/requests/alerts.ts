@@ -175,6 +175,7 @@ export const alerts = {
   listOutages: request({
     method: 'GET',
     role: 'viewer',
+    subjects: ['runs'],
     input: OfCluster,
     run: async ({ clusterId }) => ({ outages: await outagesOf(clusterId) }),
   }),

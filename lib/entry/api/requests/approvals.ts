@@ -95,6 +95,8 @@ export const approvals = {
       const isFresh = input.fresh === 'true' && found.state === 'pending' && hasRole(actor.role, 'operator');
       return { ...found, ...(isFresh && { now: await reviewNow(refOf(input), actor) }) };
     },
+    // The page also needs the fields that `output` leaves out.
+    forApi: (view) => view,
   }),
   approveRequest: request({
     ...decide,

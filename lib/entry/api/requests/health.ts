@@ -6,6 +6,7 @@ import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks
 import { areas, type HealthView, levels, verdicts } from '@/lib/health/types';
 import { healthView } from '@/lib/health/view';
 import { isWriteProbeOn, setWriteProbe, WriteProbeInput } from '@/lib/health/write-probe';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { Answers, publishedAnswers } from '../answers';
 import { request } from '../request';
 import { Text, Time } from '../schemas';
@@ -110,7 +111,11 @@ export const health = {
     role: 'operator',
     exempt: 'reads',
     output: CurrentHealth,
-    run: async ({ clusterId }, { access }) => currentHealth(await healthView(clusterId, access, 'all')),
+    async run({ clusterId }, { access }) {
+      const view = await healthView(clusterId, access, 'all');
+      announce(['health'], [clusterId]);
+      return currentHealth(view);
+    },
   }),
   acceptRisk: request({
     ...write,

@@ -1,11 +1,6 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { Suspense } from 'react';
-import {
-  RefreshWhileOpen,
-  RequestDecision,
-  WithdrawRequest,
-} from '@/components/change-control/request-decision';
+import { RequestDecision, WithdrawRequest } from '@/components/change-control/request-decision';
 import { RequestFacts } from '@/components/change-control/request-facts';
 import { RequestReview } from '@/components/change-control/request-review';
 import { DryRun } from '@/components/operations/review/dry-run';
@@ -21,7 +16,6 @@ import { openStates } from '@/lib/change-control/store';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
-import { recentReview } from '@/lib/entry/pages/request-review';
 import { actorOf, pageUser } from '@/lib/identity/auth/session';
 
 export const metadata: Metadata = { title: 'Request · 申请' };
@@ -43,24 +37,13 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
   const { objection, ...control } = await approverControl(ref, actor);
   const overriderId = mayAct ? control.overriderId : undefined;
   const decides = mayAct && (!isOwn || overriderId !== undefined);
-  const current = decides && !objection ? recentReview(ref, actor) : undefined;
-  // The decision appears only with the review that it rests on.
-  const decision = Promise.resolve(current).then((now) => (
-    <RequestDecision
-      which={which}
-      startAt={startAt}
-      mayApprove={now !== undefined && !now.obstacle}
-      control={control}
-      isSetting={review.isSetting ?? false}
-    />
-  ));
+  const isApprover = decides && !objection;
   const toRun = runId && (
     <Link className={buttonClass('primary')} href={`/runs/${runId}`}>
       {t({ en: 'Open the run', zh: '查看任务' })}
     </Link>
   );
   const withdraw = mayAct && isOwn && <WithdrawRequest which={which} />;
-  const checking = current && <Notice>{t({ en: 'Checking the cluster…', zh: '正在检查集群…' })}</Notice>;
   const waiting = {
     en: 'Another operator of this cluster must approve your request.',
     zh: '您的申请须由该集群的另一位操作员批准。',
@@ -83,24 +66,30 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
         actions={toRun || withdraw}
       />
       <div className="flex flex-col gap-3">
-        {isOpen ? <RefreshWhileOpen /> : null}
         {hold ? <Notice kind="warning">{t(hold)}</Notice> : null}
         {overriderId ? <Notice kind="warning">{t(overridden)}</Notice> : null}
         <ErrorNotice error={request.error ?? undefined} />
-        <Suspense fallback={checking}>
-          <RequestReview
-            stored={review}
-            current={current}
-            tools={mayAct && !review.isSetting && <DryRun name="dryRunRequest" input={which} />}
-          />
-        </Suspense>
+        <RequestReview
+          stored={review}
+          which={which}
+          isApprover={isApprover}
+          tools={mayAct && !review.isSetting && <DryRun name="dryRunRequest" input={which} />}
+        />
         <RequestFacts request={request} />
         {decides && state === 'pending' && objection && !hold ? (
           <Notice title={t({ en: 'You cannot approve this request', zh: '您不能批准该申请' })}>
             {t(objection.text)}
           </Notice>
         ) : null}
-        <Suspense>{decides ? decision : null}</Suspense>
+        {decides ? (
+          <RequestDecision
+            which={which}
+            startAt={startAt}
+            isApprover={isApprover}
+            control={control}
+            isSetting={review.isSetting ?? false}
+          />
+        ) : null}
       </div>
     </>
   );
