@@ -121,13 +121,13 @@ test('hosts are added by range and removed; an invalid range is rejected; a wron
     await expect(port).toBeFocused();
     await port.fill('22');
   });
-  for (const [typed, code] of [
-    ['10.0.0.[82-80]', 'HOST-ADDRESS'],
-    ['10.0.0.80', 'HOST-EXISTS'],
+  for (const [typed, message] of [
+    ['10.0.0.[82-80]', /from low to high/],
+    ['10.0.0.80', /Already on the Hosts page/],
   ] as const) {
     await dialog.getByLabel('Addresses').fill(typed);
     await dialog.getByRole('button', { name: 'Add and fetch host keys' }).click();
-    await expect(dialog.getByText(code)).toBeVisible();
+    await expect(dialog.getByLabel('Addresses')).toHaveAccessibleDescription(message);
   }
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

@@ -93,7 +93,7 @@ test('nodes are added to a running cluster, then removed and re-added by reverti
     await scaling.getByRole('button', { name: 'New host…' }).click();
     await adding.getByLabel('Addresses').fill('10.0.0.[82-80]');
     await adding.getByRole('button', { name: 'Add and fetch host keys' }).click();
-    await expect(adding.getByText('HOST-ADDRESS')).toBeVisible();
+    await expect(adding.getByLabel('Addresses')).toHaveAccessibleDescription(/from low to high/);
     await page.keyboard.press('Escape');
     await expect(adding).toBeHidden();
     await scaling.getByRole('button', { name: 'Cancel' }).click();

@@ -1,6 +1,6 @@
 'use client';
 
-import { useMemo } from 'react';
+import { useVerdicts } from '@/components/health/use-verdicts';
 import { ConsoleLink } from '@/components/monitoring/overview/node-links';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
@@ -8,7 +8,6 @@ import { useT } from '@/lib/core/i18n/client';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import { LicenceBadge } from './badges';
 import { Fact } from './fact';
-import { useVerdicts } from './use-verdicts';
 
 interface Props {
   clusterId: string;
@@ -22,8 +21,8 @@ export default function ClusterFacts({ clusterId, installDir, https }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const status = useLiveCluster(clusterId);
-  const verdicts = useVerdicts(useMemo(() => [{ id: clusterId }], [clusterId]));
-  const version = verdicts[clusterId]?.versions?.join(' + ') ?? status?.version;
+  const verdicts = useVerdicts(clusterId);
+  const version = verdicts?.[clusterId]?.versions?.join(' + ') ?? status?.version;
   const leader = (status && liveState(status).leader) ?? undefined;
   const node = status?.nodes.find(({ alias }) => !controllers || alias === leader);
   return (

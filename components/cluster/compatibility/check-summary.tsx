@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { addressOf } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
@@ -29,9 +28,7 @@ interface Props {
 /** The result of the last check, with the buttons to repeat and download it. */
 export function CheckSummary({ clusterId, last, verdict, hasReport, warnings, mayCheck, children }: Props) {
   const t = useT();
-  const router = useRouter();
   const { run, busy, error } = useAction('createCompatibilityReport', {
-    done: () => router.refresh(),
     success: { en: 'Check finished.', zh: '检查完成。' },
   });
   const actions = (

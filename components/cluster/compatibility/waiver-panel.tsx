@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
@@ -21,9 +20,7 @@ interface Props {
 function Waiver({ waiver, clusterId, mayRevoke }: Props & { waiver: WaiverView }): ReactNode {
   const { check, givesUp, version, inForce, createdBy, createdAt } = waiver;
   const t = useT();
-  const router = useRouter();
   const { run, busy, error } = useAction('revokeWaiver', {
-    done: () => router.refresh(),
     success: { en: 'Waiver revoked.', zh: '已撤销豁免。' },
   });
   return (

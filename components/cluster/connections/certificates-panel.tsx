@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
@@ -63,13 +62,9 @@ interface ReviewProps extends Pick<Props, 'rows'> {
 
 function ReviewDialog({ row, offered, rows, onClose }: ReviewProps) {
   const t = useT();
-  const router = useRouter();
   const { run, busy, error } = useAction('acceptCertificate', {
     success: { en: 'Accepted.', zh: '已接受。' },
-    done: () => {
-      onClose();
-      router.refresh();
-    },
+    done: onClose,
   });
   const { clusterId } = row;
   const fingerprint = fingerprintOf(offered);

@@ -1,9 +1,7 @@
 'use client';
 
-import { usePathname, useRouter } from 'next/navigation';
-import { useEffect, useState } from 'react';
-import { read } from '@/components/form/requests';
-import { useAlertCounts } from '@/components/monitoring/status/use-live';
+import { usePathname } from 'next/navigation';
+import { useRequest } from '@/components/form/use-request';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
@@ -14,28 +12,9 @@ import { useT } from '@/lib/core/i18n/client';
 export function ConnectionBanner({ initial }: { initial: LinkedProblem[] }) {
   const t = useT();
   const path = usePathname();
-  const router = useRouter();
+  const { data = initial } = useRequest('listConnectionProblems', {}, { initialData: initial });
   // The page on which a problem is fixed shows it itself.
-  const isElsewhere = ({ href }: LinkedProblem): boolean => href.split('#')[0] !== path;
-  const trigger = useAlertCounts().open;
-  const [first] = useState(trigger);
-  const [fetched, setFetched] = useState<{ over: LinkedProblem[]; problems: LinkedProblem[] }>();
-  const [hasMoved, setMoved] = useState(false);
-  if (trigger !== first && !hasMoved) setMoved(true);
-  // Each problem raises an alert, so a change in the live alert count triggers a refetch.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `trigger` is the reason to fetch
-  useEffect(() => {
-    if (!hasMoved) return;
-    const stale = new AbortController();
-    read('listConnectionProblems', {}, stale.signal)
-      .then((problems) => {
-        setFetched({ over: initial, problems });
-        if (!problems.every(isElsewhere)) router.refresh();
-      })
-      .catch(() => undefined);
-    return () => stale.abort();
-  }, [trigger, hasMoved]);
-  const [problem, ...more] = (fetched?.over === initial ? fetched.problems : initial).filter(isElsewhere);
+  const [problem, ...more] = data.filter(({ href }) => href.split('#')[0] !== path);
   if (!problem) return null;
   return (
     <div className="mb-4">

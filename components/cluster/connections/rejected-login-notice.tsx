@@ -1,14 +1,14 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, send, useAction } from '@/components/form/use-action';
+import { ActionForm } from '@/components/form/action-form';
+import { post } from '@/components/form/requests';
+import { type Action, useAction } from '@/components/form/use-action';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
@@ -41,35 +41,28 @@ const paused: Record<RejectedLogin['kind'], Text> = {
 function NewPasswordDialog({ login, onClose }: { login: RejectedLogin; onClose: () => void }) {
   const t = useT();
   const { kind, targetId, user, name, credential } = login;
-  const router = useRouter();
-  const [password, setPassword] = useState('');
-  const enter: Action<string, unknown> = (typed) =>
-    kind === 'dolphindb'
-      ? send('enterClusterPassword', { clusterId: targetId, password: typed })
-      : send('enterHostPassword', { hostId: targetId, kind, password: typed });
-  const { run, busy, error } = useAction(enter, {
+  const form = useRequestForm(kind === 'dolphindb' ? 'enterClusterPassword' : 'enterHostPassword', {
+    values: { password: '' },
+    input: (typed) => ({
+      ...typed,
+      ...(kind === 'dolphindb' ? { clusterId: targetId } : { hostId: targetId, kind }),
+    }),
     success: { en: 'Password saved.', zh: '密码已保存。' },
-    done: () => {
-      onClose();
-      router.refresh();
-    },
+    done: onClose,
   });
   return (
     <Dialog open onClose={onClose} title={t({ en: 'Enter the new password', zh: '输入新密码' })}>
-      <Form className="flex flex-col gap-3" onSubmit={() => run(password)}>
+      <ActionForm form={form} verb={{ en: 'Test and save', zh: '验证并保存' }} onClose={onClose}>
         <TextField
-          field="password"
-          label={t({ en: `Password of ${user} on ${name}`, zh: `${user} 在 ${name} 上的密码` })}
-          help={t({
+          {...form.field('password')}
+          label={{ en: `Password of ${user} on ${name}`, zh: `${user} 在 ${name} 上的密码` }}
+          help={{
             en: 'Deck tries this password once and saves it only if the login succeeds.',
             zh: 'Deck 会尝试登录一次，成功后才保存。',
-          })}
+          }}
           type="password"
           required
-          maxLength={200}
           autoComplete="off"
-          value={password}
-          onChange={(event) => setPassword(event.target.value)}
         />
         {credential && credential.hosts > 1 ? (
           <p>
@@ -79,30 +72,23 @@ function NewPasswordDialog({ login, onClose }: { login: RejectedLogin; onClose: 
             })}
           </p>
         ) : null}
-        <DialogFooter onClose={onClose} {...(error && { error })}>
-          <Button type="submit" kind="primary" busy={busy}>
-            {t({ en: 'Test and save', zh: '验证并保存' })}
-          </Button>
-        </DialogFooter>
-      </Form>
+      </ActionForm>
     </Dialog>
   );
 }
 
 const retry: Action<RejectedLogin, unknown> = ({ kind, targetId }) =>
   kind === 'dolphindb'
-    ? send('retryClusterLogin', { clusterId: targetId })
-    : send('retryHostLogin', { hostId: targetId, kind });
+    ? post('retryClusterLogin', { clusterId: targetId })
+    : post('retryHostLogin', { hostId: targetId, kind });
 
 /** One rejected secret, with the two ways to fix it. */
 export function RejectedLoginNotice({ login, title, userRole }: RejectedLoginProps) {
   const t = useT();
   const { kind, at, seen, credential } = login;
   const [isEntering, setEntering] = useState(false);
-  const router = useRouter();
   const { run, busy, error } = useAction(retry, {
     success: { en: 'Signed in.', zh: '登录成功。' },
-    done: () => router.refresh(),
   });
   const needsOperator =
     !hasRole(userRole, 'operator') &&
@@ -144,7 +130,7 @@ export function RejectedLoginNotice({ login, title, userRole }: RejectedLoginPro
           <Time at={at} /> · <code>{seen}</code>
         </p>
       </Notice>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       {isEntering ? <NewPasswordDialog login={login} onClose={() => setEntering(false)} /> : null}
     </>
   );

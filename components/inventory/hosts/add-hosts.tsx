@@ -1,77 +1,66 @@
 'use client';
 
-import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { send } from '@/components/form/use-action';
-import { TextAreaField, TextField } from '@/components/ui/field';
+import { NumberField } from '@/components/form/number-field';
+import { useRequestForm } from '@/components/form/use-request-form';
+import { TextAreaField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
-import { CredentialField, useCredential } from './credential-field';
-import { listError, previewHosts } from './preview-hosts';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
+import { CredentialField, firstLogin, useNewCredential } from './credential-field';
+import { previewHosts } from './preview-hosts';
 import { directRoute, RouteFields } from './route-fields';
 
 interface Props {
   credentials: CredentialChoice[];
-  /** Possible jump hosts for the new hosts. Absent for users who may not choose one. */
-  jumps?: { id: string; name: string }[] | undefined;
+  /** The hosts that Deck already has. */
+  known: HostRow[];
+  /** Whether the user may choose a jump host. */
+  mayRoute: boolean;
   done: (ids: string[]) => void;
 }
 
 /** Form for host addresses and their login. */
-export function AddHosts({ credentials, jumps, done }: Props) {
+export function AddHosts({ credentials, known, mayRoute, done }: Props) {
   const t = useT();
-  const credential = useCredential(credentials);
-  const [input, setInput] = useState({ addresses: '', port: '22' });
-  const [way, setWay] = useState(directRoute);
-  const port = Number(input.port);
-  const hosts = previewHosts(input.addresses, port);
+  const form = useNewCredential(
+    useRequestForm('addHosts', {
+      values: { addresses: '', port: 22, ...directRoute, login: firstLogin(credentials) },
+      input: ({ login, ...rest }) => ({ ...rest, credentialId: login.id }),
+      // A new credential is stored first, and must not outlast a rejected address.
+      check: ({ addresses, port }) => ({ addresses: previewHosts(addresses, port, known).problem }),
+      done: ({ ids }) => done(ids),
+      success: { en: 'Hosts added.', zh: '已添加主机。' },
+    }),
+  );
+  const { addresses, port } = form.values;
+  const { hosts } = previewHosts(addresses, port);
   const shown = (hosts.length > 6 ? [...hosts.slice(0, 4), '…', hosts.at(-1)] : hosts).join(', ');
   const hint = t(
-    jumps
-      ? { en: `SSH port ${input.port}, jump host…`, zh: `SSH 端口 ${input.port}、跳板机等` }
-      : { en: `SSH port ${input.port}`, zh: `SSH 端口 ${input.port}` },
+    mayRoute
+      ? { en: `SSH port ${port}, jump host…`, zh: `SSH 端口 ${port}、跳板机等` }
+      : { en: `SSH port ${port}`, zh: `SSH 端口 ${port}` },
   );
   const fields = (
     <div className="grid grid-cols-[5rem_minmax(0,1fr)] items-start gap-3">
-      <TextField
-        label={t({ en: 'SSH port', zh: 'SSH 端口' })}
-        field="port"
-        type="number"
-        min={1}
-        max={65535}
-        required
-        value={input.port}
-        onChange={(e) => setInput({ ...input, port: e.target.value })}
-      />
-      {jumps ? <RouteFields way={way} onChange={setWay} hosts={jumps} /> : null}
+      <NumberField {...form.field('port')} label={{ en: 'SSH port', zh: 'SSH 端口' }} required />
+      {mayRoute ? <RouteFields way={form.values} onChange={form.set} hosts={known} /> : null}
     </div>
   );
   return (
     <ActionForm
-      send={async () => {
-        // A new credential is stored first, and must not outlast a rejected address.
-        const error = credential.draft && listError(input.addresses, port);
-        return error
-          ? { ok: false, error }
-          : credential.using((credentialId) =>
-              send('addHosts', { addresses: input.addresses, port, credentialId, ...way }),
-            );
-      }}
-      done={({ ids }) => done(ids)}
-      success={{ en: 'Hosts added.', zh: '已添加主机。' }}
+      form={form}
       verb={{ en: 'Add and fetch host keys', zh: '添加并获取主机密钥' }}
       buttonClass="self-end"
     >
       <TextAreaField
-        label={t({ en: 'Addresses', zh: '地址' })}
+        {...form.field('addresses')}
+        label={{ en: 'Addresses', zh: '地址' }}
         required
-        field="addresses"
         rows={2}
         autoFocus
         mono
         placeholder="10.0.0.[80-82]"
-        value={input.addresses}
-        onChange={(e) => setInput({ ...input, addresses: e.target.value })}
         help={t(
           hosts.length > 1
             ? { en: `${hosts.length} hosts: ${shown}`, zh: `共 ${hosts.length} 台主机：${shown}` }
@@ -82,8 +71,9 @@ export function AddHosts({ credentials, jumps, done }: Props) {
         )}
       />
       <CredentialField
-        credential={credential}
-        addresses={input.addresses}
+        form={form}
+        offered={credentials}
+        addresses={addresses}
         port={port}
         more={{ hint, fields }}
       />

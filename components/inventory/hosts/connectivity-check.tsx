@@ -1,7 +1,6 @@
 'use client';
 
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { useFields } from '@/components/form/use-fields';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -9,15 +8,15 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-import type { ResultOf } from '@/lib/entry/api/requests';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
+import { useHostCheck } from './use-hosts';
 
 /** Checks between hosts: clocks, and whether each port is reachable from all other hosts. */
 export function ConnectivityCheck({ hosts }: { hosts: HostRow[] }) {
   const t = useT();
-  const [ports, setPorts] = useState('8800-8803');
-  const [report, setReport] = useState<ResultOf<'checkBetweenHosts'>>();
-  const checking = useAction('checkBetweenHosts', { done: setReport });
+  const form = useFields({ ports: '8800-8803' });
+  const checking = useHostCheck('checkBetweenHosts');
+  const report = checking.data;
   return (
     <div className="flex flex-col gap-3">
       <p className="text-muted">
@@ -27,27 +26,26 @@ export function ConnectivityCheck({ hosts }: { hosts: HostRow[] }) {
         })}
       </p>
       <Form
+        form={form}
         className="flex flex-col items-start gap-3"
-        onSubmit={() => checking.run({ ids: hosts.map((h) => h.id), ports })}
+        onSubmit={() => checking.run({ ids: hosts.map((h) => h.id), ...form.checked() })}
       >
         <TextField
-          field="ports"
+          {...form.field('ports')}
           className="w-72"
           mono
-          label={t({ en: 'Ports', zh: '端口' })}
-          help={t({
+          label={{ en: 'Ports', zh: '端口' }}
+          help={{
             en: 'Single ports or ranges, for example 8800-8803',
             zh: '单个端口或范围，例如 8800-8803',
-          })}
-          value={ports}
-          onChange={(e) => setPorts(e.target.value)}
+          }}
         />
+        <ErrorNotice error={checking.error} />
         <Button type="submit" kind="primary" busy={checking.busy}>
           {t({ en: 'Run the check', zh: '开始检查' })}
         </Button>
       </Form>
       <div aria-live="polite">
-        <ErrorNotice error={checking.error} />
         {report ? (
           <Notice kind={report.reached === report.tried ? 'ok' : 'warning'}>
             {t({

@@ -1,20 +1,19 @@
 'use client';
 
 import { type ReactNode, useId, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
-import { Button } from '@/components/ui/button';
+import { ActionForm } from '@/components/form/action-form';
+import { NumberField } from '@/components/form/number-field';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
-import { TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { Options, TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import { savedHosts } from '@/lib/inventory/hosts/saved';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { hasWrongLogin } from '@/lib/inventory/hosts/summary';
-import { CredentialField, proposedCredential, useCredential } from './credential-field';
-import { emptyCredential, filled } from './credential-fields';
+import { CredentialField, firstLogin, NEW, proposedCredential } from './credential-field';
+import { filled } from './credential-fields';
 
 interface Props {
   hosts: HostRow[];
@@ -26,79 +25,43 @@ interface Props {
   onClose: () => void;
 }
 
-function NodeAddressField(props: {
-  host: HostRow;
-  value: string;
-  onChange: (value: string) => void;
-}): ReactNode {
-  const t = useT();
-  const listId = useId();
-  return (
-    <>
-      <TextField
-        label={t({ en: 'Address for nodes', zh: '节点地址' })}
-        help={t({
-          en: 'Only if the nodes must use a different address from the SSH address.',
-          zh: '仅当节点需要使用与 SSH 地址不同的地址时填写。',
-        })}
-        field="nodeAddress"
-        mono
-        maxLength={253}
-        list={listId}
-        value={props.value}
-        onChange={(e) => props.onChange(e.target.value)}
-      />
-      <datalist id={listId}>
-        {props.host.facts?.addresses.map((address) => (
-          <option key={address} value={address} />
-        ))}
-      </datalist>
-    </>
-  );
-}
-
 /** Takes the addresses or the login of some hosts again. A single host gets both. */
 export function CorrectLogin({ hosts, loginOnly, credentials, onSaved, onClose }: Props): ReactNode {
   const t = useT();
   const [first] = hosts;
   const single = hosts.length === 1 ? first : undefined;
-  const [addresses, setAddresses] = useState(
-    Object.fromEntries(hosts.map(({ id, address }) => [id, address])),
-  );
-  const [port, setPort] = useState(String(first?.port ?? 22));
-  const [nodeAddress, setNodeAddress] = useState(single?.nodeAddress ?? '');
+  const listId = useId();
   const [rejection, setRejection] = useState<HostRow['lastError']>();
-  const { username = '', workAs = '', credentialId } = first ?? {};
-  const isRejected = hosts.some(hasWrongLogin);
-  const credential = useCredential(
-    credentials,
-    (isRejected && proposedCredential(credentials)) || credentialId,
-    loginOnly ? { ...emptyCredential, username, workAs } : undefined,
-  );
+  const { username = '', workAs = '', credentialId, port = 22 } = first ?? {};
+  const proposed = hosts.some(hasWrongLogin) && proposedCredential(credentials);
   const hasLogin = loginOnly || single !== undefined;
-  const correct = useSave('correctHosts', savedHosts(hosts));
-  const { run, busy, error } = useAction(correct, {
-    done: (now) => {
+  const form = useRequestForm('correctHosts', {
+    values: {
+      addresses: Object.fromEntries(hosts.map(({ id, address }) => [id, address])),
+      port,
+      nodeAddress: single?.nodeAddress ?? '',
+      login: {
+        ...firstLogin(credentials, proposed || credentialId),
+        ...(loginOnly && { id: NEW, username, workAs }),
+      },
+    },
+    input: ({ addresses, nodeAddress, login, ...typed }) => ({
+      ids: hosts.map(({ id }) => id),
+      ...(!loginOnly && { addresses, ...(typed.port !== port && typed), ...(single && { nodeAddress }) }),
+      ...(hasLogin && { login: login.id === NEW ? filled(login) : login.id }),
+    }),
+    read: savedHosts(hosts),
+    done(now) {
       setRejection(now.find(hasWrongLogin)?.lastError);
       onSaved(now);
     },
   });
-  const save = (): void => {
-    setRejection(undefined);
-    run({
-      ids: hosts.map(({ id }) => id),
-      ...(!loginOnly && { addresses, ...(Number(port) !== first?.port && { port: Number(port) }) }),
-      ...(!loginOnly && single && { nodeAddress }),
-      ...(hasLogin && { login: credential.draft ? filled(credential.draft) : credential.id }),
-    });
-  };
   const title = loginOnly
     ? { en: 'Correct the login', zh: '更正登录信息' }
     : { en: single ? 'Edit host' : 'Edit hosts', zh: '编辑主机' };
-  const shown = error ?? rejection;
   return (
     <Dialog open onClose={onClose} title={t(title)}>
-      <Form onSubmit={save}>
+      <ActionForm form={form} verb={{ en: 'Save and check', zh: '保存并检查' }} onClose={onClose}>
         {loginOnly ? (
           <p className="break-words font-mono text-sm">{hosts.map(({ name }) => name).join(', ')}</p>
         ) : (
@@ -112,43 +75,42 @@ export function CorrectLogin({ hosts, loginOnly, credentials, onSaved, onClose }
                       ? { en: 'SSH address', zh: 'SSH 地址' }
                       : { en: `SSH address of ${name}`, zh: `${name} 的 SSH 地址` },
                   )}
-                  field={`addresses.${id}`}
+                  {...form.field(`addresses.${id}`)}
                   mono
                   required
-                  maxLength={253}
-                  value={addresses[id]}
-                  onChange={(e) => setAddresses({ ...addresses, [id]: e.target.value })}
                 />
               ))}
             </div>
-            <TextField
-              label={t({ en: 'SSH port', zh: 'SSH 端口' })}
-              field="port"
-              type="number"
-              min={1}
-              max={65535}
-              required
-              value={port}
-              onChange={(e) => setPort(e.target.value)}
-            />
+            <NumberField {...form.field('port')} label={{ en: 'SSH port', zh: 'SSH 端口' }} required />
           </div>
         )}
         {!loginOnly && single?.facts ? (
-          <NodeAddressField host={single} value={nodeAddress} onChange={setNodeAddress} />
+          <>
+            <TextField
+              {...form.field('nodeAddress')}
+              label={{ en: 'Address for nodes', zh: '节点地址' }}
+              help={{
+                en: 'Only if the nodes must use a different address from the SSH address.',
+                zh: '仅当节点需要使用与 SSH 地址不同的地址时填写。',
+              }}
+              mono
+              list={listId}
+            />
+            <datalist id={listId}>
+              <Options of={single.facts.addresses} />
+            </datalist>
+          </>
         ) : null}
         {hasLogin ? (
           <CredentialField
-            credential={credential}
-            addresses={Object.values(addresses).join('\n')}
-            port={Number(port)}
+            form={form}
+            offered={credentials}
+            addresses={Object.values(form.values.addresses).join('\n')}
+            port={form.values.port}
           />
         ) : null}
-        <DialogFooter onClose={onClose} {...(shown && { error: shown })}>
-          <Button type="submit" kind="primary" busy={busy}>
-            {t({ en: 'Save and check', zh: '保存并检查' })}
-          </Button>
-        </DialogFooter>
-      </Form>
+        <ErrorNotice error={form.busy || form.error ? undefined : rejection} />
+      </ActionForm>
     </Dialog>
   );
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
@@ -20,30 +20,22 @@ export interface ForCorrections {
   credentials: CredentialChoice[];
   /** The open draft, whose hosts can be corrected too. */
   draftId?: string | undefined;
-  /** Called after a change. The page's own data is refreshed as well. */
-  onChanged?: (() => void) | undefined;
 }
 
 interface Props extends ForCorrections {
   correction: Correction;
-  onChanged: () => void;
   onClose: () => void;
 }
 
 /** Edits or removes hosts. The keys of those at a new address are compared next. */
-export function CorrectionDialogs({ correction, draftId, onChanged, onClose, ...shared }: Props): ReactNode {
+export function CorrectionDialogs({ correction, draftId, onClose, ...shared }: Props): ReactNode {
   const t = useT();
   const [{ kind, hosts }, setCorrection] = useState(correction);
-  const finish = (): void => {
-    onChanged();
-    onClose();
-  };
   const saved = (now: HostRow[]): void => {
     const keyless = now.filter(({ hostKey }) => !hostKey);
     if (keyless.length > 0) setCorrection({ kind: 'keys', hosts: keyless });
     // A login that every host still rejects can be typed again at once.
-    else if (now.every((host) => host.lastError && hasWrongLogin(host))) onChanged();
-    else finish();
+    else if (!now.every((host) => host.lastError && hasWrongLogin(host))) onClose();
   };
   if (kind === 'keys')
     return (
@@ -51,10 +43,10 @@ export function CorrectionDialogs({ correction, draftId, onChanged, onClose, ...
         key={kind}
         open
         wide
-        onClose={finish}
+        onClose={onClose}
         title={t({ en: 'Compare host keys', zh: '核对主机密钥' })}
       >
-        <HostKeys ids={hosts.map(({ id }) => id)} hosts={hosts} done={finish} />
+        <HostKeys ids={hosts.map(({ id }) => id)} hosts={hosts} done={onClose} />
       </Dialog>
     );
   if (kind !== 'remove')
@@ -71,9 +63,8 @@ export function CorrectionDialogs({ correction, draftId, onChanged, onClose, ...
   return (
     <RemoveDialog
       row={host}
-      remove={({ id }) => send('deleteHost', { hostId: id, draftId })}
+      remove={({ id }) => post('deleteHost', { hostId: id, draftId })}
       onClose={onClose}
-      onRemoved={onChanged}
       title={{ en: 'Remove host', zh: '移除主机' }}
       action={{ en: 'Remove', zh: '移除' }}
       success={{ en: 'Host removed.', zh: '主机已移除。' }}

@@ -1,7 +1,9 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
-import { type Action, send } from '@/components/form/use-action';
+import type { ReactNode } from 'react';
+import { post } from '@/components/form/requests';
+import { useAction } from '@/components/form/use-action';
+import type { RequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { Fold } from '@/components/ui/fold';
@@ -26,33 +28,43 @@ export function proposedCredential(offered: CredentialChoice[]): string | undefi
     .sort((a, b) => accepted(b) - accepted(a))[0]?.id;
 }
 
-/** Holds the stored credential that a form selects for hosts, or the new one entered in it. */
-export function useCredential(
-  offered: CredentialChoice[],
-  first = proposedCredential(offered),
-  firstDraft = first ? undefined : emptyCredential,
-) {
-  const [typed, setTyped] = useState<CredentialChoice[]>([]);
-  const [id, setId] = useState(first ?? offered[0]?.id ?? '');
-  const [draft, setDraft] = useState(firstDraft);
-  const choices = [...offered, ...typed.filter((own) => offered.every((each) => each.id !== own.id))];
-  /** Calls the action with the credential's id. A new credential is stored first. */
-  const using = async <T,>(action: Action<string, T>): ReturnType<Action<string, T>> => {
-    if (!draft) return action(id);
-    const made = await send('createCredential', filled(draft));
-    if (!made.ok) return made;
-    // Select the stored credential, so that a retry after a failed action does not store it twice.
-    const name = draft.name.trim() || draft.username;
-    setTyped([...typed, { id: made.data.id, name, addresses: '', anywhere: true }]);
-    setId(made.data.id);
-    setDraft(undefined);
-    return action(made.data.id);
+export const NEW = 'new';
+
+/** The `login` value of a form: the id of a stored credential, or `NEW` with the one that is being typed. */
+type Login = CredentialDraft & { id: string; firstId: string };
+
+export function firstLogin(offered: CredentialChoice[], id = proposedCredential(offered)): Login {
+  return { ...emptyCredential, id: id ?? NEW, firstId: id ?? '' };
+}
+
+/** Makes a form store a new credential before it is sent. Deck keeps only one copy, however often that is repeated. */
+export function useNewCredential<V extends { login: Login }>(form: RequestForm<V>): RequestForm<V> {
+  const { run, busy, error, clear } = useAction(async (login: Login) => {
+    login.id = (await post('createCredential', filled(login))).id;
+    form.send();
+  });
+  const inLogin = Object.entries(error?.fields ?? {}).map(([path, text]) => [`login.${path}`, text]);
+  return {
+    ...form,
+    busy: busy || form.busy,
+    error: error?.fields ? { ...error, fields: Object.fromEntries(inLogin) } : (error ?? form.error),
+    ifValid(submit) {
+      clear();
+      if (!busy) form.ifValid(submit);
+    },
+    send: () => (form.checked().login.id === NEW ? run(form.checked().login) : form.send()),
   };
-  return { id, setId, choices, draft, setDraft, using };
 }
 
 interface Props {
-  credential: ReturnType<typeof useCredential>;
+  form: {
+    values: { login: Login };
+    field(
+      name: `login.${keyof Login}`,
+      sentAs?: string,
+    ): { value: string; error: string | undefined; onChange(next: unknown): void };
+  };
+  offered: CredentialChoice[];
   /** The hosts that the credential is for, as entered. */
   addresses: string;
   port: number;
@@ -61,12 +73,13 @@ interface Props {
 }
 
 /** Selects a credential or accepts a new one. Warns if the selected one may not be sent to the hosts, and explains what to do. */
-export function CredentialField({ credential, addresses, port, more }: Props) {
+export function CredentialField({ form, offered, addresses, port, more }: Props) {
   const t = useT();
-  const { id, setId, choices, draft, setDraft } = credential;
+  const draft = form.values.login;
+  const choice = form.field('login.id', 'credentialId');
   const foldTitle = t({ en: 'More options', zh: '更多选项' });
-  if (draft) {
-    const part = { draft, set: (change: Partial<CredentialDraft>) => setDraft({ ...draft, ...change }) };
+  if (draft.id === NEW) {
+    const part = { draft, field: (name: keyof CredentialDraft) => form.field(`login.${name}`) };
     return (
       <>
         <fieldset>
@@ -76,8 +89,13 @@ export function CredentialField({ credential, addresses, port, more }: Props) {
           <div className="grid grid-cols-2 items-start gap-3">
             <LoginFields {...part} />
           </div>
-          {choices.length > 0 ? (
-            <Button small kind="quiet" className="mt-1" onClick={() => setDraft(undefined)}>
+          {offered.length > 0 ? (
+            <Button
+              small
+              kind="quiet"
+              className="mt-1"
+              onClick={() => choice.onChange(draft.firstId || offered[0]?.id)}
+            >
               {t({ en: 'Choose a stored credential', zh: '选择已有凭据' })}
             </Button>
           ) : null}
@@ -92,8 +110,9 @@ export function CredentialField({ credential, addresses, port, more }: Props) {
       </>
     );
   }
-  const chosen = choices.find((each) => each.id === id);
-  const refused = chosen && !chosen.anywhere ? outside(chosen.addresses, previewHosts(addresses, port)) : [];
+  const chosen = offered.find(({ id }) => id === draft.id);
+  const refused =
+    chosen && !chosen.anywhere ? outside(chosen.addresses, previewHosts(addresses, port).hosts) : [];
   const locations = refused.slice(0, 3).join(', ') + (refused.length > 3 ? ' …' : '');
   return (
     <>
@@ -101,22 +120,20 @@ export function CredentialField({ credential, addresses, port, more }: Props) {
         <SelectField
           className="w-full"
           label={t({ en: 'Credential', zh: '凭据' })}
-          field="credentialId"
           required
-          value={id}
-          onChange={(e) => setId(e.target.value)}
+          {...choice}
           error={
             refused.length > 0
               ? t({
                   en: `The credential ${chosen?.name} is not allowed for ${locations}. Each credential has a list of allowed host addresses. Ask an administrator to extend that list in Hosts → Credentials, or enter a new credential.`,
                   zh: `凭据 ${chosen?.name} 不允许用于 ${locations}。请联系管理员在“主机 → 凭据”中将该地址加入此凭据允许的地址列表，或新建凭据。`,
                 })
-              : undefined
+              : choice.error
           }
         >
-          <NamedOptions of={choices} />
+          <NamedOptions of={offered} />
         </SelectField>
-        <Button small kind="quiet" onClick={() => setDraft(emptyCredential)}>
+        <Button small kind="quiet" onClick={() => choice.onChange(NEW)}>
           {t({ en: 'New credential', zh: '新建凭据' })}
         </Button>
       </div>

@@ -1,9 +1,7 @@
 import type { ReactNode } from 'react';
-import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import { type CredentialInput, mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { kindNames, sudoNames } from './credential-words';
 
@@ -25,47 +23,37 @@ export const emptyCredential: CredentialDraft = {
 /** Returns the draft without empty or inapplicable fields. */
 export function filled(draft: CredentialDraft): CredentialInput {
   const input = mayBecome(draft) ? draft : { ...draft, workAs: '' };
-  return Object.fromEntries(Object.entries(input).filter(([, value]) => value !== '')) as CredentialInput;
+  return Object.fromEntries(
+    Object.entries(input).filter(([key, value]) => key in emptyCredential && value !== ''),
+  ) as CredentialInput;
 }
 
 interface PartProps {
   draft: CredentialDraft;
-  set: (change: Partial<CredentialDraft>) => void;
+  /** Binds one of its values to the form. */
+  field(name: keyof CredentialDraft): { value: string; onChange(next: unknown): void };
 }
 
-/** Fields for how Deck logs in to hosts, and for the name under which the credential is offered for other hosts. */
-export function CredentialFields({ draft, set }: PartProps) {
-  return (
-    <div className="grid grid-cols-2 items-start gap-3">
-      <LoginFields draft={draft} set={set} />
-      <SudoFields draft={draft} set={set} />
-      <OptionalFields draft={draft} set={set} />
-    </div>
-  );
-}
-
-export function LoginFields({ draft, set }: PartProps) {
-  const t = useT();
-  const field = fieldsOf(draft, set);
+export function LoginFields({ draft, field }: PartProps): ReactNode {
   return (
     <>
       <TextField
-        label={t({ en: 'Login', zh: '登录用户' })}
+        label={{ en: 'Login', zh: '登录用户' }}
         required
         mono
         {...field('username')}
         autoComplete="off"
       />
-      <SelectField label={t({ en: 'Authentication', zh: '登录方式' })} {...field('kind')}>
+      <SelectField label={{ en: 'Authentication', zh: '登录方式' }} {...field('kind')}>
         <WordOptions words={kindNames} />
       </SelectField>
       {draft.kind === 'password' ? (
-        <NewPasswordField label={t({ en: 'Password', zh: '密码' })} required {...field('password')} />
+        <NewPasswordField label={{ en: 'Password', zh: '密码' }} required {...field('password')} />
       ) : (
         <>
           <TextAreaField
             className="col-span-2"
-            label={t({ en: 'Private key', zh: '私钥' })}
+            label={{ en: 'Private key', zh: '私钥' }}
             required
             rows={6}
             mono
@@ -74,7 +62,7 @@ export function LoginFields({ draft, set }: PartProps) {
             autoComplete="off"
           />
           <NewPasswordField
-            label={t({ en: 'Passphrase, if the key has one', zh: '私钥口令（如有）' })}
+            label={{ en: 'Passphrase, if the key has one', zh: '私钥口令（如有）' }}
             {...field('passphrase')}
           />
         </>
@@ -83,22 +71,20 @@ export function LoginFields({ draft, set }: PartProps) {
   );
 }
 
-export function SudoFields({ draft, set }: PartProps) {
-  const t = useT();
-  const field = fieldsOf(draft, set);
+export function SudoFields({ draft, field }: PartProps): ReactNode {
   return (
     <>
-      <SelectField label={t({ en: 'Root access', zh: '提权方式' })} {...field('sudo')}>
+      <SelectField label={{ en: 'Root access', zh: '提权方式' }} {...field('sudo')}>
         <WordOptions words={sudoNames} />
       </SelectField>
       {draft.sudo === 'password' ? (
         <NewPasswordField
-          label={t({ en: 'sudo password', zh: 'sudo 密码' })}
+          label={{ en: 'sudo password', zh: 'sudo 密码' }}
           required={draft.kind === 'key'}
           {...field('sudoPassword')}
           help={
             draft.kind === 'password'
-              ? t({ en: 'Leave empty to use the login password.', zh: '留空则使用登录密码。' })
+              ? { en: 'Leave empty to use the login password.', zh: '留空则使用登录密码。' }
               : undefined
           }
         />
@@ -107,33 +93,30 @@ export function SudoFields({ draft, set }: PartProps) {
   );
 }
 
-export function OptionalFields({ draft, set }: PartProps): ReactNode {
-  const t = useT();
-  const field = fieldsOf(draft, set);
+export function OptionalFields({ draft, field }: PartProps): ReactNode {
   return (
     <>
       <TextField
-        label={t({ en: 'Credential name', zh: '凭据名称' })}
-        help={t({
+        label={{ en: 'Credential name', zh: '凭据名称' }}
+        help={{
           en: 'Optional. Defaults to the login user name.',
           zh: '可选，默认使用登录用户名。',
-        })}
+        }}
         placeholder={draft.username}
-        maxLength={60}
         {...field('name')}
         autoComplete="off"
       />
       {mayBecome(draft) ? (
         <TextField
-          label={t({ en: 'DolphinDB user', zh: 'DolphinDB 运行用户' })}
+          label={{ en: 'DolphinDB user', zh: 'DolphinDB 运行用户' }}
           mono
           placeholder={draft.username}
           {...field('workAs')}
           autoComplete="off"
-          help={t({
+          help={{
             en: 'Fill this in if DolphinDB runs as a different Linux user from the SSH login user. Deck then runs commands as the user you enter here.',
             zh: '仅当运行 DolphinDB 的 Linux 用户与 SSH 登录用户不同时填写，Deck 将以此处填写的用户身份执行命令。',
-          })}
+          }}
         />
       ) : null}
     </>

@@ -1,14 +1,19 @@
 'use client';
 
-import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { type Action, send } from '@/components/form/use-action';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { useToast } from '@/components/ui/toast';
 import { useT } from '@/lib/core/i18n/client';
-import type { CredentialInput, CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
+import type { CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
 import { savedCredential } from '@/lib/inventory/hosts/saved';
-import { type CredentialDraft, CredentialFields, emptyCredential, filled } from './credential-fields';
+import {
+  type CredentialDraft,
+  emptyCredential,
+  filled,
+  LoginFields,
+  OptionalFields,
+  SudoFields,
+} from './credential-fields';
 
 interface Props {
   /** The credential to replace. Without it, the form adds one. */
@@ -18,25 +23,8 @@ interface Props {
 
 export function CredentialForm({ row, done }: Props) {
   const t = useT();
-  const [draft, setDraft] = useState<CredentialDraft>(() =>
-    row
-      ? {
-          ...emptyCredential,
-          name: row.name,
-          username: row.username,
-          kind: row.kind as CredentialDraft['kind'],
-          sudo: row.sudo as CredentialDraft['sudo'],
-          workAs: row.workAs ?? '',
-        }
-      : emptyCredential,
-  );
   const toast = useToast();
-  const replace = useSave('updateCredential', savedCredential(row ?? { ...draft, addresses: '' }));
-  const submit: Action<CredentialInput, { id?: string; kept?: string[] }> = (login) =>
-    row
-      ? replace({ credentialId: row.id, workAs: login.username, ...login })
-      : send('createCredential', login);
-  const saved = ({ kept = [] }: { kept?: string[] }): void => {
+  const saved = (kept: string[]): void => {
     const names = kept.join(', ');
     if (names)
       toast(
@@ -48,13 +36,22 @@ export function CredentialForm({ row, done }: Props) {
       );
     done();
   };
+  const { name, username, kind, sudo, workAs = '' } = row ?? emptyCredential;
+  const form = useRequestForm(row ? 'updateCredential' : 'createCredential', {
+    values: { ...emptyCredential, name, username, kind, sudo, workAs } as CredentialDraft,
+    input: (draft) => ({ ...(row && { credentialId: row.id, workAs: draft.username }), ...filled(draft) }),
+    read: row && savedCredential(row),
+    done: (result) => saved('kept' in result ? result.kept : []),
+    success: { en: 'Credential saved.', zh: '凭据已保存。' },
+  });
+  const part = { draft: form.values, field: form.field };
   return (
-    <ActionForm
-      send={() => submit(filled(draft))}
-      done={saved}
-      success={{ en: 'Credential saved.', zh: '凭据已保存。' }}
-    >
-      <CredentialFields draft={draft} set={(change) => setDraft({ ...draft, ...change })} />
+    <ActionForm form={form}>
+      <div className="grid grid-cols-2 items-start gap-3">
+        <LoginFields {...part} />
+        <SudoFields {...part} />
+        <OptionalFields {...part} />
+      </div>
       {row ? (
         <p className="text-sm text-muted">
           {t({

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -30,15 +30,11 @@ type Opened =
   | { form: 'replace' | 'addresses' | 'remove'; row: CredentialRow };
 
 /** The stored credentials, including those that no host uses. */
-export function CredentialsPanel({
-  logins,
-  onChanged,
-}: {
-  logins: Logins;
-  onChanged: () => void;
-}): ReactNode {
+export function CredentialsPanel({ logins }: { logins: Logins }): ReactNode {
   const t = useT();
   const [opened, setOpened] = useState<Opened>();
+  // A form must learn that the credential has changed since it was opened.
+  const now = (row: CredentialRow): CredentialRow => logins.rows.find(({ id }) => id === row.id) ?? row;
   const { shown, search, footer } = useShortList(logins.rows, {
     size: 5,
     search: {
@@ -48,10 +44,6 @@ export function CredentialsPanel({
   });
   const mayEdit = logins.role === 'administrator';
   const close = (): void => setOpened(undefined);
-  const done = (): void => {
-    close();
-    onChanged();
-  };
   const title = t({ en: 'Credentials', zh: '凭据' });
   const add = t({ en: 'Add credential', zh: '添加凭据' });
   const heads = [
@@ -128,12 +120,12 @@ export function CredentialsPanel({
       </Panel>
       {opened?.form === 'add' ? (
         <Dialog open onClose={close} title={add}>
-          <CredentialForm done={done} />
+          <CredentialForm done={close} />
         </Dialog>
       ) : null}
       {opened?.form === 'replace' ? (
         <Dialog open onClose={close} title={t({ en: 'Replace credential', zh: '更新凭据' })}>
-          <CredentialForm row={opened.row} done={done} />
+          <CredentialForm row={now(opened.row)} done={close} />
         </Dialog>
       ) : null}
       {opened?.form === 'addresses' ? (
@@ -142,14 +134,13 @@ export function CredentialsPanel({
           onClose={close}
           title={t({ en: `Addresses of ${opened.row.name}`, zh: `${opened.row.name} 的适用地址` })}
         >
-          <CredentialAddresses row={opened.row} done={done} />
+          <CredentialAddresses row={now(opened.row)} done={close} />
         </Dialog>
       ) : null}
       <RemoveDialog
         row={opened?.form === 'remove' ? opened.row : undefined}
-        remove={({ id }) => send('deleteCredential', { credentialId: id })}
+        remove={({ id }) => post('deleteCredential', { credentialId: id })}
         onClose={close}
-        onRemoved={onChanged}
         title={{ en: 'Remove credential', zh: '删除凭据' }}
         success={{ en: 'Credential removed.', zh: '凭据已删除。' }}
       >

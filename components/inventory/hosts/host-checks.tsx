@@ -1,7 +1,6 @@
 'use client';
 
 import { RefreshCw } from 'lucide-react';
-import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
@@ -14,6 +13,7 @@ import { Table, Td } from '@/components/ui/table';
 import type { Finding, Severity } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
+import { useHostCheck } from './use-hosts';
 
 interface Props {
   host: HostRow;
@@ -39,11 +39,8 @@ function Evidence({ finding: { seen, why, remedy, rule } }: { finding: Finding }
 /** One host's pre-checks, with a button to rerun them and one-click fixes where those are safe. */
 export function HostChecks({ host, mayOperate }: Props) {
   const t = useT();
-  const router = useRouter();
-  const refresh = { done: () => router.refresh() };
-  const checking = useAction('checkHosts', refresh);
+  const checking = useHostCheck('checkHosts');
   const fixing = useAction('fixHost', {
-    ...refresh,
     success: { en: 'Fix applied and host checked again.', zh: '已处理并重新检查。' },
   });
   const title = t({ en: 'Preflight checks', zh: '预检' });

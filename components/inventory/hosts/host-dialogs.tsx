@@ -17,13 +17,10 @@ interface Props {
   /** Whether the user may configure jump hosts. */
   mayRoute: boolean;
   credentials: CredentialChoice[];
-  /** Called after the inventory changes. */
-  onChanged: () => void;
 }
 
 /** Adds hosts to the inventory, then asks the user to verify their keys. */
-export function HostDialogs(props: Props) {
-  const { asking, onChange, hosts, mayRoute, credentials, onChanged } = props;
+export function HostDialogs({ asking, onChange, hosts, mayRoute, credentials }: Props) {
   const t = useT();
   const close = () => onChange(undefined);
   return (
@@ -34,32 +31,15 @@ export function HostDialogs(props: Props) {
         onClose={() => asking === 'hosts' && close()}
         title={t({ en: 'Add hosts', zh: '添加主机' })}
       >
-        <AddHosts
-          credentials={credentials}
-          jumps={mayRoute ? hosts : undefined}
-          done={(ids) => {
-            onChanged();
-            onChange(ids);
-          }}
-        />
+        <AddHosts credentials={credentials} known={hosts} mayRoute={mayRoute} done={onChange} />
       </Dialog>
       <Dialog
         open={Array.isArray(asking)}
-        onClose={() => {
-          close();
-          onChanged();
-        }}
+        onClose={close}
         title={t({ en: 'Compare host keys', zh: '核对主机密钥' })}
         wide
       >
-        <HostKeys
-          ids={Array.isArray(asking) ? asking : []}
-          hosts={hosts}
-          done={() => {
-            close();
-            onChanged();
-          }}
-        />
+        <HostKeys ids={Array.isArray(asking) ? asking : []} hosts={hosts} done={close} />
       </Dialog>
     </>
   );

@@ -1,7 +1,7 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
-import { send, useAction } from '@/components/form/use-action';
+import { useAction } from '@/components/form/use-action';
+import { shownError, useCheck } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -38,18 +38,9 @@ export function HostKeys({ ids, hosts, done }: Props) {
       done();
     },
   });
-  const offered = useQuery({
-    queryKey: ['offered-keys', ids],
-    queryFn: async () => {
-      const result = await send('fetchHostKeys', { ids });
-      if (!result.ok) throw new Error(t(result.error.text));
-      return result.data;
-    },
-    staleTime: 0,
-    gcTime: 0,
-  });
+  const offered = useCheck('fetchHostKeys', { ids });
   if (offered.isPending) return <Spinner label={t({ en: 'Fetching host keys…', zh: '正在获取主机密钥…' })} />;
-  if (offered.isError) return <Notice kind="error">{offered.error.message}</Notice>;
+  if (offered.isError) return <ErrorNotice error={shownError(offered.error)} />;
   const { keys, silent } = offered.data;
   const nameOf = (id: string) => hosts.find((h) => h.id === id)?.name ?? id;
   const heads = [

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
-import { useSave } from '@/components/form/use-save';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
@@ -11,46 +11,39 @@ import { savedHost } from '@/lib/inventory/hosts/saved';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { CredentialAddresses } from './credential-addresses';
 import { CredentialFacts } from './credential-facts';
-import { CredentialField, useCredential } from './credential-field';
+import { CredentialField, firstLogin, useNewCredential } from './credential-field';
 import { CredentialForm } from './credential-form';
 import type { Logins } from './credentials-panel';
 
 interface Props {
   host: HostRow;
   logins: Logins;
-  onChanged: () => void;
   onClose: () => void;
 }
 
-function OtherCredential({
-  host,
-  logins,
-  done,
-}: Pick<Props, 'host' | 'logins'> & { done: () => void }): ReactNode {
+function OtherCredential({ host, logins, onClose }: Props): ReactNode {
   const others = logins.choices.filter(({ id }) => id !== host.credentialId);
-  const credential = useCredential(others);
-  const save = useSave('updateHost', savedHost(host));
+  const form = useNewCredential(
+    useRequestForm('updateHost', {
+      values: { login: firstLogin(others) },
+      input: ({ login }) => ({ hostId: host.id, credentialId: login.id }),
+      read: savedHost(host),
+      done: onClose,
+      success: { en: 'Login changed.', zh: '登录凭据已更换。' },
+    }),
+  );
   return (
-    <ActionForm
-      send={() => credential.using((credentialId) => save({ hostId: host.id, credentialId }))}
-      done={done}
-      success={{ en: 'Login changed.', zh: '登录凭据已更换。' }}
-      buttonClass="self-end"
-    >
-      <CredentialField credential={credential} addresses={host.address} port={host.port} />
+    <ActionForm form={form} buttonClass="self-end">
+      <CredentialField form={form} offered={others} addresses={host.address} port={host.port} />
     </ActionForm>
   );
 }
 
 /** How Deck logs in to a host, with the corrections that the user's role allows. Mount it to open it. */
-export function HostLogin({ host, logins, onChanged, onClose }: Props): ReactNode {
+export function HostLogin({ host, logins, onClose }: Props): ReactNode {
   const t = useT();
   const [form, setForm] = useState<'replace' | 'addresses' | 'other'>();
   const row = logins.rows.find(({ id }) => id === host.credentialId);
-  const done = (): void => {
-    onClose();
-    onChanged();
-  };
   return (
     <Dialog open onClose={onClose} title={t({ en: `Login of ${host.name}`, zh: `${host.name} 的登录信息` })}>
       <div className="flex flex-col gap-3">
@@ -63,9 +56,9 @@ export function HostLogin({ host, logins, onChanged, onClose }: Props): ReactNod
             })}
           </p>
         ) : null}
-        {row && form === 'replace' ? <CredentialForm row={row} done={done} /> : null}
-        {row && form === 'addresses' ? <CredentialAddresses row={row} done={done} /> : null}
-        {form === 'other' ? <OtherCredential host={host} logins={logins} done={done} /> : null}
+        {row && form === 'replace' ? <CredentialForm row={row} done={onClose} /> : null}
+        {row && form === 'addresses' ? <CredentialAddresses row={row} done={onClose} /> : null}
+        {form === 'other' ? <OtherCredential host={host} logins={logins} onClose={onClose} /> : null}
         {!form && hasRole(logins.role, 'operator') ? (
           <div className="flex flex-wrap justify-end gap-2">
             <Button onClick={() => setForm('other')}>

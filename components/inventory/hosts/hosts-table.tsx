@@ -17,7 +17,8 @@ const SHOWN = 15;
 interface HostsTableProps {
   hosts: HostRow[];
   mayOperate: boolean;
-  busy: boolean;
+  /** The ids of the hosts that are being checked. */
+  checking: string[];
   onKey: (host: HostRow) => void;
   onCheck: (host: HostRow) => void;
   /** Absent for users who may not see credentials. */
@@ -26,7 +27,15 @@ interface HostsTableProps {
   buttons: (host: HostRow) => ReactNode;
 }
 
-export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onLogin, buttons }: HostsTableProps) {
+export function HostsTable({
+  hosts,
+  mayOperate,
+  checking,
+  onKey,
+  onCheck,
+  onLogin,
+  buttons,
+}: HostsTableProps) {
   const t = useT();
   // A shortened list must not hide the hosts that need attention.
   const ordered =
@@ -119,7 +128,7 @@ export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onLogin, b
               <Td>
                 <div className="flex gap-2">
                   {host.hostKey && host.lastError?.code !== 'SSH-HOST-KEY-CHANGED' ? (
-                    <Button small busy={busy} onClick={() => onCheck(host)}>
+                    <Button small busy={checking.includes(host.id)} onClick={() => onCheck(host)}>
                       {t({ en: 'Check', zh: '检查' })}
                     </Button>
                   ) : (

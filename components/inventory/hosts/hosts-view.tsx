@@ -1,24 +1,20 @@
 'use client';
 
-import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Plus, RefreshCw } from 'lucide-react';
-import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { DialogButton } from '@/components/ui/dialog-button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { hostsSummary } from '@/lib/inventory/hosts/summary';
 import { ConnectivityCheck } from './connectivity-check';
 import { CredentialsPanel, type Logins } from './credentials-panel';
 import { type Asking, HostDialogs } from './host-dialogs';
 import { HostLogin } from './host-login';
 import { HostsTable } from './hosts-table';
-import { hostsQuery, hostsRenewMs } from './queries';
 import { useCorrections } from './use-corrections';
+import { useHostCheck, useHosts } from './use-hosts';
 
 interface Props {
   /** The hosts as JSON. React takes far longer to pass a thousand objects than one string. */
@@ -33,26 +29,15 @@ interface Props {
 
 export function HostsView({ initial, logins, mayOperate, mayRoute, children }: Props) {
   const t = useT();
-  const client = useQueryClient();
-  const { data: hosts } = useQuery({
-    ...hostsQuery,
-    initialData: (): HostRow[] => JSON.parse(initial),
-    refetchInterval: ({ state }) => hostsRenewMs(state.data?.length ?? 0),
-  });
-  const router = useRouter();
-  const refresh = () => {
-    // The server renders the credentials and the rejected logins.
-    router.refresh();
-    return client.invalidateQueries(hostsQuery);
-  };
-  const [loginOf, setLoginOf] = useState<HostRow>();
+  const hosts = useHosts(() => JSON.parse(initial));
+  const [loginId, setLoginId] = useState<string>();
+  const loginOf = hosts.find(({ id }) => id === loginId);
   const [asking, setAsking] = useState<Asking>();
   const credentials = logins?.choices ?? [];
-  const corrections = useCorrections({
-    credentials,
-    onChanged: () => client.invalidateQueries(hostsQuery),
-  });
-  const check = useAction('checkHosts', { done: refresh });
+  const corrections = useCorrections({ credentials });
+  const check = useHostCheck('checkHosts');
+  const checking = (check.busy && check.input?.ids) || [];
+  const keyed = hosts.filter(({ hostKey }) => hostKey).map(({ id }) => id);
   const reachable = hosts.filter((h) => h.hostKey && !h.lastError);
   const add = mayOperate ? (
     <Button kind="primary" onClick={() => setAsking('hosts')}>
@@ -74,8 +59,8 @@ export function HostsView({ initial, logins, mayOperate, mayRoute, children }: P
             ) : null}
             {hosts.length > 0 && mayOperate ? (
               <Button
-                busy={check.busy}
-                onClick={() => check.run({ ids: hosts.filter((h) => h.hostKey).map((h) => h.id) })}
+                busy={check.busy && checking.length === keyed.length}
+                onClick={() => check.run({ ids: keyed })}
               >
                 <RefreshCw aria-hidden className="size-4" />
                 {t({ en: 'Check all', zh: '全部重新检查' })}
@@ -102,16 +87,16 @@ export function HostsView({ initial, logins, mayOperate, mayRoute, children }: P
               mayOperate={mayOperate}
               onKey={(host) => setAsking([host.id])}
               onCheck={(host) => check.run({ ids: [host.id] })}
-              onLogin={logins && setLoginOf}
+              onLogin={logins && (({ id }) => setLoginId(id))}
               buttons={corrections.buttons}
-              busy={check.busy}
+              checking={checking}
             />
           )}
         </Panel>
-        {logins ? <CredentialsPanel logins={logins} onChanged={refresh} /> : null}
+        {logins ? <CredentialsPanel logins={logins} /> : null}
       </div>
       {logins && loginOf ? (
-        <HostLogin host={loginOf} logins={logins} onChanged={refresh} onClose={() => setLoginOf(undefined)} />
+        <HostLogin host={loginOf} logins={logins} onClose={() => setLoginId(undefined)} />
       ) : null}
       <HostDialogs
         asking={asking}
@@ -119,7 +104,6 @@ export function HostsView({ initial, logins, mayOperate, mayRoute, children }: P
         hosts={hosts}
         mayRoute={mayRoute}
         credentials={credentials}
-        onChanged={refresh}
       />
       {corrections.dialogs}
     </>

@@ -1,14 +1,17 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type ReactNode, useState } from 'react';
+import { NumberField } from '@/components/form/number-field';
+import { shownError, useCheck } from '@/components/form/use-request';
+import { useRequestForm } from '@/components/form/use-request-form';
 import {
   givenConsent,
   noConsent,
   type Ticks,
   whyNotYet,
 } from '@/components/operations/review/consent-fields';
+import { OutdatedReview } from '@/components/operations/review/outdated-review';
 import { ReviewBody } from '@/components/operations/review/review-body';
 import { ReviewFooter } from '@/components/operations/review/review-footer';
 import { checkTerms, noTerms, waitingVerb } from '@/components/operations/review/start-terms';
@@ -41,11 +44,6 @@ const verbs: Record<Purpose, Text> = {
   extend: { en: 'Extend maintenance', zh: '延长维护' },
   leave: { en: 'Leave maintenance', zh: '退出维护' },
 };
-
-const hoursFault = (hours: string): Text | undefined =>
-  Number(hours) > 0 && Number(hours) <= 720
-    ? undefined
-    : { en: 'Enter a duration of at most 720 hours.', zh: '请输入不超过 720 小时的时长。' };
 
 const strictest = (all: Control[]): Control => ({
   approval: all.some(({ approval }) => approval),
@@ -80,48 +78,46 @@ function Reviews({ clusters, ticks, onWaived }: Parts): ReactNode {
 export default function MaintenanceDialog({ hostId, name, purpose, onClose }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
-  const [found, setFound] = useState<HostReview>();
+  const zone = useZone();
   const [consent, setConsent] = useState(noConsent);
-  const [terms, setTerms] = useState(noTerms);
-  const [hours, setHours] = useState(String(DEFAULT_HOURS));
-  const [reason, setReason] = useState('');
   const direction = purpose === 'leave' ? 'leave' : 'enter';
-  const checking = useAction('reviewHostMaintenance', { done: setFound });
+  const checking = useCheck('reviewHostMaintenance', { hostId, direction, hours: DEFAULT_HOURS });
   const check = (): void => {
     setConsent(noConsent);
-    checking.run({ hostId, direction, hours: DEFAULT_HOURS });
+    void checking.refetch();
   };
-  const starting = useAction('changeHostMaintenance', {
+  const failure = checking.error && !checking.isFetching ? shownError(checking.error) : undefined;
+  const seen = checking.isFetching || failure ? undefined : checking.data;
+  const clusters = seen?.clusters ?? [];
+  const findings = clusters.flatMap((each) => each.review.findings);
+  const all = { word: seen?.word, findings };
+  const isOpen = clusters.length > 0 && !findings.some(forbids);
+  const control = strictest(clusters.map((each) => each.review.control));
+  const form = useRequestForm('changeHostMaintenance', {
+    values: { hours: DEFAULT_HOURS, reason: '', terms: noTerms },
+    input: ({ hours, reason, terms }) => ({
+      hostId,
+      direction,
+      hours,
+      reason: reason || undefined,
+      basis: seen?.basis,
+      consent: givenConsent(all, consent),
+      ...checkTerms(control, terms, zone).options,
+    }),
     failed: check,
     done({ clusters: outcome }) {
       const only = outcome.length === 1 && purpose !== 'extend' ? outcome[0]?.started : undefined;
       onClose();
       if (only)
         router.push(only.state === 'started' ? `/runs/${only.runId}` : `/runs/requests/${only.requestId}`);
-      else router.refresh();
     },
   });
-  const hasAsked = useRef(false);
-  useEffect(() => {
-    if (!hasAsked.current) check();
-    hasAsked.current = true;
-  });
-
-  const seen = checking.busy || checking.error ? undefined : found;
-  const clusters = seen?.clusters ?? [];
-  const findings = clusters.flatMap((each) => each.review.findings);
-  const all = { word: seen?.word, findings };
-  const isOpen = clusters.length > 0 && !findings.some(forbids);
-  const control = strictest(clusters.map((each) => each.review.control));
-  const verdict = checkTerms(control, terms, useZone());
+  const { terms } = form.values;
+  const verdict = checkTerms(control, terms, zone);
   const why = seen
-    ? (hoursFault(hours) ?? whyNotYet(all, consent) ?? verdict.why)
+    ? (whyNotYet(all, consent) ?? verdict.why)
     : { en: 'Waiting for the checks.', zh: '正在等待检查结果。' };
   const asking = isOpen && { review: all, consent, onChange: setConsent };
-  const submit = (): void => {
-    const given = { hours: Number(hours), reason: reason || undefined, consent: givenConsent(all, consent) };
-    if (!why) starting.run({ hostId, direction, basis: seen?.basis, ...given, ...verdict.options });
-  };
   return (
     <Dialog
       open
@@ -129,31 +125,23 @@ export default function MaintenanceDialog({ hostId, name, purpose, onClose }: Pr
       onClose={onClose}
       title={t({ en: `${verbs[purpose].en} on ${name}`, zh: `${verbs[purpose].zh}：${name}` })}
     >
-      <Form onSubmit={submit}>
+      <Form form={form} onSubmit={() => why || form.send()}>
         {direction === 'enter' ? (
           <div className="grid gap-3 sm:grid-cols-2">
-            <TextField
-              label={t({ en: 'Expected duration (hours)', zh: '预计时长（小时）' })}
-              help={t({
+            <NumberField
+              label={{ en: 'Expected duration (hours)', zh: '预计时长（小时）' }}
+              help={{
                 en: 'After this, Health warns. The nodes stay down.',
                 zh: '超时后健康页会给出警告，节点仍保持停止。',
-              })}
-              inputMode="decimal"
-              field="hours"
-              value={hours}
-              onChange={({ target }) => setHours(target.value)}
+              }}
+              decimal
+              {...form.field('hours')}
             />
-            <TextField
-              label={t({ en: 'Reason (optional)', zh: '原因（可选）' })}
-              maxLength={200}
-              field="reason"
-              value={reason}
-              onChange={({ target }) => setReason(target.value)}
-            />
+            <TextField label={{ en: 'Reason (optional)', zh: '原因（可选）' }} {...form.field('reason')} />
           </div>
         ) : null}
-        <ErrorNotice error={checking.error} />
-        {checking.busy ? (
+        <ErrorNotice error={failure} />
+        {checking.isFetching ? (
           <Spinner
             label={t({ en: 'Checking every cluster on the host…', zh: '正在检查该主机上的所有集群…' })}
           />
@@ -166,11 +154,14 @@ export default function MaintenanceDialog({ hostId, name, purpose, onClose }: Pr
         ) : null}
         <ReviewFooter
           onClose={onClose}
-          error={starting.error}
+          error={form.error}
           asking={asking}
-          timing={isOpen && { control, terms, verdict, onChange: setTerms }}
+          timing={isOpen && { form, control, verdict }}
+          outdated={
+            seen && <OutdatedReview clusterId={undefined} isStale={checking.isStale} onCheck={check} />
+          }
         >
-          <Button type="submit" kind="primary" busy={starting.busy} blocked={why && t(why)}>
+          <Button type="submit" kind="primary" busy={form.busy} blocked={why && t(why)}>
             {t(waitingVerb(control, terms) ?? verbs[purpose])}
           </Button>
         </ReviewFooter>

@@ -1,7 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
@@ -77,13 +76,8 @@ export function MaintenancePanel({
   hostId,
 }: Props): ReactNode {
   const t = useT();
-  const router = useRouter();
   const [purpose, setPurpose] = useState<Purpose>();
   const isUnderway = clusters.some(({ underway }) => underway);
-  useEffect(() => {
-    const timer = isUnderway ? setInterval(() => router.refresh(), 3000) : undefined;
-    return () => clearInterval(timer);
-  }, [isUnderway, router]);
   if (clusters.length === 0) return null;
   const isDown = clusters.every(({ phase }) => phase === 'down');
   const hasBegun = clusters.some(({ phase }) => phase !== 'in-service');

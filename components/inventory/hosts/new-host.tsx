@@ -16,7 +16,7 @@ export function NewHostProvider(props: { mayAdd: boolean; children: ReactNode })
 }
 
 interface Props {
-  /** Receives the new hosts that Deck has signed in to. The page's own data is refreshed as well. */
+  /** Receives the new hosts that Deck has signed in to. */
   onAdded?: (hosts: [HostRow, ...HostRow[]]) => void;
   /** Shown instead to users who may not add hosts. */
   children?: ReactNode;

@@ -1,31 +1,20 @@
-import { isAppError } from '@/lib/core/errors';
-import type { PublicError } from '@/lib/core/http/http';
-import { locationOf } from '@/lib/inventory/hosts/address-range';
-import { parseHostList } from '@/lib/inventory/hosts/host-list';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import { type Endpoint, locationOf } from '@/lib/inventory/hosts/address-range';
+import { parseHostList, requireNew } from '@/lib/inventory/hosts/host-list';
 
-/** Returns the hosts of a list that is being typed; none while it is invalid. */
-export function previewHosts(text: string, port: number): string[] {
+/** Returns the hosts of a list that is being typed, or why Deck would not add them to the `known` ones. */
+export function previewHosts(
+  text: string,
+  port: unknown,
+  known: Endpoint[] = [],
+): { hosts: string[]; problem?: Text } {
   try {
-    return parseHostList(text, port).map(locationOf);
+    const hosts = parseHostList(text, typeof port === 'number' ? port : 22);
+    requireNew(hosts, known);
+    return { hosts: hosts.map(locationOf) };
   } catch (error) {
     if (!isAppError(error)) throw error;
-    return [];
-  }
-}
-
-/** Returns why the server would reject a list of hosts. */
-export function listError(text: string, port: number): PublicError | undefined {
-  try {
-    parseHostList(text, port);
-    return undefined;
-  } catch (error) {
-    if (!isAppError(error)) throw error;
-    const { remedy } = error.detail;
-    return {
-      code: error.code,
-      text: error.text,
-      fields: { addresses: error.text },
-      ...(remedy && { remedy }),
-    };
+    return { hosts: [], problem: messageAndRemedy(error) };
   }
 }

@@ -1,8 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
@@ -12,6 +10,7 @@ import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { hasWrongLogin } from '@/lib/inventory/hosts/summary';
 import type { Correction, ForCorrections } from './correction-dialogs';
 import { useCorrections } from './use-corrections';
+import { useHostCheck } from './use-hosts';
 
 interface Props extends ForCorrections {
   hosts: HostRow[];
@@ -27,9 +26,8 @@ function listed(hosts: HostRow[]): string {
 /** Names those of `hosts` that Deck could not sign in to or has not measured, and settles that on the spot. */
 export function UnreadyHosts({ hosts, consequence, ...props }: Props): ReactNode {
   const t = useT();
-  const { refresh } = useRouter();
   const { open, dialogs } = useCorrections(props);
-  const checking = useAction('checkHosts', { done: props.onChanged ?? (() => refresh()) });
+  const checking = useHostCheck('checkHosts');
   const rejected = hosts.filter((host) => host.hostKey && hasWrongLogin(host));
   const unreachable = hosts.filter(
     ({ hostKey, lastError }) => lastError && (!hostKey || lastError.code === 'SSH-UNREACHABLE'),

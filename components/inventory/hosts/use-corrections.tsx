@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
@@ -19,9 +18,8 @@ export interface Corrections {
 }
 
 /** Lets the user edit and remove hosts where they are listed. */
-export function useCorrections({ onChanged, ...props }: ForCorrections): Corrections {
+export function useCorrections(props: ForCorrections): Corrections {
   const t = useT();
-  const router = useRouter();
   const [correction, open] = useState<Correction>();
   const buttons = (host: HostRow): ReactNode =>
     host.clusters.every(({ id }) => id === props.draftId) && (
@@ -45,15 +43,7 @@ export function useCorrections({ onChanged, ...props }: ForCorrections): Correct
       </span>
     );
   const dialogs = correction && (
-    <Dialogs
-      {...props}
-      correction={correction}
-      onChanged={() => {
-        onChanged?.();
-        router.refresh();
-      }}
-      onClose={() => open(undefined)}
-    />
+    <Dialogs {...props} correction={correction} onClose={() => open(undefined)} />
   );
   return { open, buttons, dialogs };
 }

@@ -1,8 +1,6 @@
 'use client';
 
-import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Plus } from 'lucide-react';
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
@@ -12,9 +10,9 @@ import type { Text } from '@/lib/core/text';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
 import type { Asking } from './host-dialogs';
-import { hostsQuery } from './queries';
 import { UnreadyHosts } from './unready-hosts';
 import { useCorrections } from './use-corrections';
+import { useHosts } from './use-hosts';
 
 const AddHosts = lazily(async () => ({ default: (await import('./add-hosts')).AddHosts }));
 const HostDialogs = lazily(async () => ({ default: (await import('./host-dialogs')).HostDialogs }));
@@ -29,14 +27,12 @@ export function useHostChoice(
   kept?: [ids: string[], set: (ids: string[]) => void],
 ) {
   const t = useT();
-  const client = useQueryClient();
-  const { data: hosts } = useQuery({ ...hostsQuery, initialData: initial });
+  const hosts = useHosts(() => initial);
   const [asking, setAsking] = useState<Asking>();
   const own = useState(() => proposed(initial).map(({ id }) => id));
   const [ticked, setChosen] = kept ?? own;
   // A ticked host may have been removed since.
   const chosen = ticked.filter((id) => hosts.some((host) => host.id === id));
-  const router = useRouter();
   const add = (
     <Button onClick={() => setAsking('hosts')}>
       <Plus aria-hidden className="size-4" />
@@ -47,36 +43,17 @@ export function useHostChoice(
     if (Array.isArray(next)) setChosen([...new Set([...ticked, ...next])]);
     setAsking(next);
   };
-  const reload = () => client.invalidateQueries(hostsQuery);
-  const corrections = useCorrections({ credentials, onChanged: reload });
+  const corrections = useCorrections({ credentials });
   const addFirst = (lead: Text) => (
     <Panel className="max-w-2xl" title={t({ en: 'First add the servers', zh: '请先添加服务器' })}>
       <div className="flex flex-col gap-3 p-4">
         <p className="text-muted">{t(lead)}</p>
-        <AddHosts
-          credentials={credentials}
-          jumps={mayRoute ? hosts : undefined}
-          done={(ids) => {
-            void reload();
-            ask(ids);
-          }}
-        />
+        <AddHosts credentials={credentials} known={hosts} mayRoute={mayRoute} done={ask} />
       </div>
     </Panel>
   );
   const adding = asking && (
-    <HostDialogs
-      asking={asking}
-      onChange={ask}
-      hosts={hosts}
-      mayRoute={mayRoute}
-      credentials={credentials}
-      onChanged={() => {
-        void reload();
-        // The server says which credentials work.
-        router.refresh();
-      }}
-    />
+    <HostDialogs asking={asking} onChange={ask} hosts={hosts} mayRoute={mayRoute} credentials={credentials} />
   );
   const dialogs = (
     <>
@@ -85,23 +62,8 @@ export function useHostChoice(
     </>
   );
   const unready = (
-    <UnreadyHosts
-      hosts={hosts.filter(({ id }) => chosen.includes(id))}
-      credentials={credentials}
-      onChanged={reload}
-    />
+    <UnreadyHosts hosts={hosts.filter(({ id }) => chosen.includes(id))} credentials={credentials} />
   );
   const blocked = chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' });
-  return {
-    hosts,
-    chosen,
-    setChosen,
-    blocked,
-    add,
-    addFirst,
-    dialogs,
-    unready,
-    reload,
-    buttons: corrections.buttons,
-  };
+  return { hosts, chosen, setChosen, blocked, add, addFirst, dialogs, unready, buttons: corrections.buttons };
 }

@@ -1,6 +1,5 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { Radios } from '@/components/ui/radios';
@@ -20,13 +19,8 @@ const kinds = {
 
 function Forms({ base, repository }: ForPackages): ReactNode {
   const t = useT();
-  const router = useRouter();
   const close = useCloseDialog();
   const [kind, setKind] = useState<keyof typeof kinds>('server');
-  const done = (): void => {
-    close();
-    router.refresh();
-  };
   return (
     <div className="-m-4">
       <fieldset className="flex flex-wrap gap-x-5 border-line border-b px-4 py-3">
@@ -34,9 +28,9 @@ function Forms({ base, repository }: ForPackages): ReactNode {
         <Radios name="kind" words={kinds} value={kind} onChange={setKind} />
       </fieldset>
       {kind === 'server' ? (
-        <AddPackage base={base} done={done} />
+        <AddPackage base={base} done={close} />
       ) : (
-        <AddImage repository={repository} done={done} />
+        <AddImage repository={repository} done={close} />
       )}
     </div>
   );

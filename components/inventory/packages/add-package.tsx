@@ -1,11 +1,8 @@
 'use client';
 
-import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
+import { ActionForm } from '@/components/form/action-form';
+import { useRequestForm } from '@/components/form/use-request-form';
 import { SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import { useT } from '@/lib/core/i18n/client';
 import { UploadForm } from './upload-form';
 
@@ -17,13 +14,19 @@ interface Props {
 /** The two ways to add a package: upload a zip, or specify a version for the hosts to download. */
 export function AddPackage({ base, done }: Props) {
   const t = useT();
-  const [version, setVersion] = useState('');
-  const [arch, setArch] = useState<'x86_64' | 'aarch64'>('x86_64');
-  const { run, busy, error } = useAction('registerDownload', { done: ({ id }) => done(id) });
+  const form = useRequestForm('registerDownload', {
+    values: { version: '', arch: 'x86_64' },
+    done: ({ id }) => done(id),
+  });
   return (
     <div className="grid gap-6 p-4 md:grid-cols-2">
       <UploadForm kind="zip" done={done} />
-      <Form className="flex flex-col items-start gap-3" onSubmit={() => run({ version, arch })}>
+      <ActionForm
+        form={form}
+        className="flex flex-col items-start gap-3"
+        kind="plain"
+        verb={{ en: 'Add version', zh: '添加版本' }}
+      >
         <h3 className="font-semibold">
           {t({ en: 'Let the hosts download a version', zh: '由主机按版本下载' })}
         </h3>
@@ -32,33 +35,22 @@ export function AddPackage({ base, done }: Props) {
           <span className="break-all font-mono text-sm">{base}</span>
         </p>
         <TextField
-          field="version"
+          {...form.field('version')}
           className="w-full"
-          label={t({ en: 'Version', zh: '版本' })}
+          label={{ en: 'Version', zh: '版本' }}
           mono
           required
           placeholder="2.00.11.3"
-          value={version}
-          onChange={(e) => setVersion(e.target.value)}
-          help={t({
+          help={{
             en: 'For an ABI or JIT build, add the suffix: 2.00.11.3_ABI or 2.00.11.3_JIT.',
             zh: '如需 ABI 或 JIT 版本，请加上后缀，例如 2.00.11.3_ABI 或 2.00.11.3_JIT。',
-          })}
+          }}
         />
-        <SelectField
-          className="w-full"
-          label={t({ en: 'Architecture', zh: '架构' })}
-          value={arch}
-          onChange={(e) => setArch(e.target.value as typeof arch)}
-        >
+        <SelectField {...form.field('arch')} className="w-full" label={{ en: 'Architecture', zh: '架构' }}>
           <option value="x86_64">x86_64 (Linux64)</option>
           <option value="aarch64">aarch64 (ARM64)</option>
         </SelectField>
-        <ErrorNotice error={error} />
-        <Button type="submit" busy={busy}>
-          {t({ en: 'Add version', zh: '添加版本' })}
-        </Button>
-      </Form>
+      </ActionForm>
     </div>
   );
 }

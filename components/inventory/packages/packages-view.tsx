@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { send } from '@/components/form/use-action';
+import { post } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { OpeningRow } from '@/components/ui/opening-row';
@@ -81,7 +81,7 @@ export function PackagesView({ packages, mayOperate, ...forPackages }: Props): R
       </Panel>
       <RemoveDialog
         row={removing}
-        remove={({ id }) => send('deletePackage', { packageId: id })}
+        remove={({ id }) => post('deletePackage', { packageId: id })}
         onClose={() => setRemoving(undefined)}
         title={{ en: 'Remove package', zh: '删除安装包' }}
         success={{ en: 'Package removed.', zh: '安装包已删除。' }}

@@ -87,7 +87,7 @@ export function UploadForm({ kind, done, clusterId }: Props) {
           <p className="font-mono text-sm">{upload.state.fileName}</p>
           <Progress value={upload.state.sent} max={upload.state.total} label={title} />
           <p className="flex items-center justify-between text-sm text-muted">
-            {upload.state.checking
+            {upload.state.sent >= upload.state.total
               ? t({ en: 'Checking the file…', zh: '正在检查文件…' })
               : `${formatBytes(upload.state.sent)} / ${formatBytes(upload.state.total)}`}
             <Button small kind="quiet" onClick={upload.cancel}>

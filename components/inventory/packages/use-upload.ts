@@ -1,15 +1,16 @@
 'use client';
 
 import { useRef, useState } from 'react';
+import { outdate } from '@/components/form/outdate';
+import { useAction } from '@/components/form/use-action';
 import type { ShownError } from '@/components/ui/error-notice';
 import { BUILD, BUILD_KEY } from '@/lib/core/build';
+import { gatewayError } from '@/lib/core/http/gateway-error';
 
 export interface UploadState {
   fileName: string;
   sent: number;
   total: number;
-  /** The upload is complete and Deck is inspecting the file. */
-  checking: boolean;
 }
 
 const lost: ShownError = {
@@ -34,35 +35,30 @@ function answerOf(xhr: XMLHttpRequest): { id?: string; error?: ShownError } {
 /** Sends a file as a raw request body with progress (fetch cannot report how much was sent). */
 export function useUpload(done: (id: string) => void, addressFor: (name: string) => string) {
   const [state, setState] = useState<UploadState>();
-  const [error, setError] = useState<ShownError>();
   const current = useRef<XMLHttpRequest>(null);
-  const send = (file: File) => {
+  /** Returns the id of what Deck has stored, or undefined if the user stopped it. */
+  const upload = async (file: File): Promise<string | undefined> => {
     const xhr = new XMLHttpRequest();
     current.current = xhr;
-    setError(undefined);
-    setState({ fileName: file.name, sent: 0, total: file.size, checking: false });
-    xhr.upload.onprogress = (e) =>
-      setState({ fileName: file.name, sent: e.loaded, total: file.size, checking: e.loaded >= file.size });
-    xhr.onerror = () => {
-      setState(undefined);
-      setError(lost);
-    };
-    xhr.onabort = () => setState(undefined);
-    xhr.onload = () => {
-      setState(undefined);
-      const answer = answerOf(xhr);
-      if (xhr.status === 200 && answer.id) done(answer.id);
-      else if (answer.error) setError(answer.error);
-      else
-        import('@/lib/core/http/gateway-error').then(
-          ({ gatewayError }) => setError(gatewayError(xhr.status) ?? lost),
-          () => setError(lost),
-        );
-    };
+    const show = (sent: number): void => setState({ fileName: file.name, sent, total: file.size });
+    show(0);
+    xhr.upload.onprogress = ({ loaded }) => show(loaded);
     xhr.open('POST', addressFor(file.name));
     xhr.setRequestHeader('content-type', 'application/zip');
     xhr.setRequestHeader(BUILD_KEY, BUILD);
-    xhr.send(file);
+    const { type } = await new Promise<Event>((resolve) => {
+      for (const end of ['load', 'error', 'abort']) xhr.addEventListener(end, resolve);
+      xhr.send(file);
+    });
+    if (type === 'abort') return undefined;
+    const { id, error } = answerOf(xhr);
+    if (xhr.status !== 200 || !id)
+      throw Object.assign(new Error('The upload failed.'), {
+        shown: error ?? gatewayError(xhr.status) ?? lost,
+      });
+    outdate(JSON.parse(xhr.getResponseHeader('deck-changes') ?? '[]'), true);
+    return id;
   };
-  return { state, error, send, cancel: () => current.current?.abort() };
+  const { run, busy, error } = useAction(upload, { done: (id) => id && done(id) });
+  return { state: busy ? state : undefined, error, send: run, cancel: () => current.current?.abort() };
 }

@@ -3,11 +3,12 @@ import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type Host, Prisma } from '@/lib/platform/db/generated/client';
+import { atField } from '../at-field';
 import { locationOf, requireAddress } from './address-range';
 import { chooseCredential, releaseAddress } from './allowed-addresses';
 import { clusterAsideOn, requireNoBackupCopies, requireNothingAside } from './backup-uses';
 import { hostPool } from './connections';
-import { parseHostList } from './host-list';
+import { parseHostList, requireNew } from './host-list';
 import { forNodes, isThroughSsh } from './node-address';
 import { forgetRoutes } from './node-ports';
 import { settingsOf } from './queries';
@@ -21,18 +22,10 @@ import { nameAfterMove, type ProvenEndpoint, provenEndpoint, requireMovable } fr
  */
 export async function addHosts(raw: AddHostsInput, actor: Actor): Promise<string[]> {
   const input = AddHostsInput.parse(raw);
-  const hosts = parseHostList(input.addresses, input.port);
+  const hosts = atField('addresses', () => parseHostList(input.addresses, input.port));
   return db().$transaction(async (tx) => {
-    const wanted = new Set(hosts.map((host) => locationOf(host).toLowerCase()));
     const known = await tx.host.findMany({ select: { address: true, port: true } });
-    const there = known.map(locationOf).filter((location) => wanted.has(location.toLowerCase()));
-    if (there.length > 0) {
-      const names = there.join(', ');
-      throw new AppError('HOST-EXISTS', {
-        en: `Already on the Hosts page: ${names}.`,
-        zh: `已在主机列表中：${names}。`,
-      });
-    }
+    atField('addresses', () => requireNew(hosts, known));
     const { credentialId, way } = input;
     const changed = await changedRoute(tx, way, actor);
     const credential = await chooseCredential(tx, credentialId, hosts, actor);
@@ -145,10 +138,10 @@ async function storeHost(
   const name = await nameAfterMove(tx, host, input.name, to);
   const isSame = host.credentialId === credentialId && !to;
   if (!isSame) await chooseCredential(tx, credentialId, [ssh], actor);
-  const nodes = await nodesAfter(tx, host, ssh.address, input.nodeAddress);
+  const nodes = await atField('nodeAddress', () => nodesAfter(tx, host, ssh.address, input.nodeAddress));
   const nodeAddress = nodes === ssh.address ? null : nodes;
   const moved = nodes !== forNodes(host).address;
-  if (moved) await requireNodeAddress(tx, id, nodes);
+  if (moved) await atField('nodeAddress', () => requireNodeAddress(tx, id, nodes));
   const isRouted = host.nodePorts !== 'direct' || isThroughSsh({ ...host, nodeAddress });
   if (moved && isRouted) requireAdministrator(actor);
   if (input.way) await changedRoute(tx, input.way, actor, host);

@@ -3,6 +3,7 @@ import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Credential } from '@/lib/platform/db/generated/client';
+import { atField } from '../at-field';
 import { addressList, locationOf, outside, withAddresses, withoutAddress } from './address-range';
 import { type CredentialChoice, SaveAddressesInput } from './credential-schemas';
 
@@ -92,7 +93,7 @@ async function storeAddresses(
 /** Saves a credential's allowed addresses (administrators only). Throws HOST-ADDRESS, and CREDENTIAL-IN-USE if a host that uses it would be excluded. */
 export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Promise<void> {
   const input = SaveAddressesInput.parse(raw);
-  const addresses = addressList(input.addresses);
+  const addresses = atField('addresses', () => addressList(input.addresses));
   await db().$transaction(async (tx) => {
     const credential = await tx.credential.findUniqueOrThrow({
       where: { id: input.id },

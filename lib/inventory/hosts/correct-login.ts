@@ -3,6 +3,7 @@ import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type Host, Prisma } from '@/lib/platform/db/generated/client';
+import { atField } from '../at-field';
 import { requireFreeNodeAddress } from './add-hosts';
 import { type Endpoint, locationOf, requireAddress } from './address-range';
 import { chooseCredential, mayAllowAddress } from './allowed-addresses';
@@ -50,8 +51,11 @@ async function readdress(
   actor: Actor,
   follow: FollowAddress,
 ): Promise<boolean> {
-  const to = { address: requireAddress(addresses?.[host.id] ?? host.address), port };
-  const nodes = requireAddress((typed ?? host.nodeAddress) || to.address);
+  const to = {
+    address: atField(`addresses.${host.id}`, () => requireAddress(addresses?.[host.id] ?? host.address)),
+    port,
+  };
+  const nodes = atField('nodeAddress', () => requireAddress((typed ?? host.nodeAddress) || to.address));
   const nodeAddress = nodes === to.address ? null : nodes;
   const from = forNodes(host).address;
   const moves = locationOf(to) !== locationOf(host);
@@ -67,7 +71,7 @@ async function readdress(
       requireAdministrator(actor);
     await requireMovable(tx, host, to);
     await requireNothingAside(tx, host);
-    if (nodes !== from) await requireFreeNodeAddress(tx, host.id, nodes);
+    if (nodes !== from) await atField('nodeAddress', () => requireFreeNodeAddress(tx, host.id, nodes));
     if (moves) await requireNoBackupCopies(tx, host);
     if (moves) await moveCredential(tx, host, to, actor);
     const name = await nameAfterMove(tx, host, host.name, to);

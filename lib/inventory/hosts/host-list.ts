@@ -1,6 +1,14 @@
 import { AppError } from '@/lib/core/errors';
 import { isIp } from '@/lib/core/lint/addresses';
-import { type Endpoint, expandEndpoint, MAX_HOSTS, portOf, tightRanges, tooManyHosts } from './address-range';
+import {
+  type Endpoint,
+  expandEndpoint,
+  locationOf,
+  MAX_HOSTS,
+  portOf,
+  tightRanges,
+  tooManyHosts,
+} from './address-range';
 
 /** Titles of a spreadsheet's columns. An address column is preferred to one with host names. */
 const ADDRESS =
@@ -99,4 +107,16 @@ export function parseHostList(text: string, port: number): Endpoint[] {
   }
   if (hosts.size > 0) return [...hosts.values()];
   throw new AppError('HOST-ADDRESS', { en: 'Enter at least one address.', zh: '请至少填写一个地址。' });
+}
+
+/** Throws HOST-EXISTS if one of `hosts` is among the `known` ones. */
+export function requireNew(hosts: Endpoint[], known: Endpoint[]): void {
+  const wanted = new Set(hosts.map((host) => locationOf(host).toLowerCase()));
+  const there = known.map(locationOf).filter((location) => wanted.has(location.toLowerCase()));
+  if (there.length === 0) return;
+  const names = there.join(', ');
+  throw new AppError('HOST-EXISTS', {
+    en: `Already on the Hosts page: ${names}.`,
+    zh: `已在主机列表中：${names}。`,
+  });
 }

@@ -3,6 +3,7 @@ import { AppError, toAppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Host } from '@/lib/platform/db/generated/client';
+import { atField } from '../at-field';
 import { type Endpoint, locationOf, requireAddress } from './address-range';
 import { changedRoute, requireAdministrator } from './route';
 import { proveSameMachine } from './same-machine';
@@ -51,7 +52,7 @@ export async function provenEndpoint(
   const host = await db().host.findUniqueOrThrow({ where: { id: input.id } });
   const { address = host.address, port = host.port, credentialId, way, verifiedKey } = input;
   if (address === host.address && port === host.port) return undefined;
-  const to = { address: requireAddress(address), port };
+  const to = { address: atField('address', () => requireAddress(address)), port };
   try {
     requireAdministrator(actor);
     if (way) await changedRoute(db(), way, actor, host);

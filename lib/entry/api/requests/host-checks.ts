@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { allowHostRetry, allowKeyRetry } from '@/lib/cluster/records/rejected-logins';
 import { fingerprintRule } from '@/lib/core/input/patterns';
 import { textWithRemedy } from '@/lib/core/remedies/remedies';
+import { atField } from '@/lib/inventory/at-field';
 import { requireAddress } from '@/lib/inventory/hosts/address-range';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
 import { fetchKey, fixHost, recheckHosts } from '@/lib/inventory/hosts/check-hosts';
@@ -162,7 +163,7 @@ export const hostChecks = {
           en: 'An id is repeated, or is not that of a host.',
           zh: '有 ID 重复，或不是主机的 ID。',
         });
-      const numbers = expandPorts(ports);
+      const numbers = atField('ports', () => expandPorts(ports));
       return checkBetweenHosts(ids, () => numbers);
     },
   }),

@@ -117,6 +117,7 @@ export const hosts = {
     summary: 'List hosts by name',
     output: pageOf(Host),
     input: Paging,
+    subjects: ['hosts', 'clusters'],
     run: (_, { access }) => hostsNow(access),
     forApi: (all, paging) => pageList(all.map(hostView), paging, ({ name }) => name),
   }),

@@ -2,6 +2,7 @@ import 'server-only';
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
 import { bodyWithin } from '@/lib/core/http/body';
+import { atField } from '@/lib/inventory/at-field';
 import { addLicence, listLicences } from '@/lib/inventory/licences/licences';
 import { damageOf } from '@/lib/inventory/packages/intact';
 import {
@@ -112,7 +113,7 @@ export const packages = {
     input: RegisterDownloadInput,
     output: Stored,
     audit: 'package.register-download',
-    run: async (input, actor) => ({ id: await registerDownload(input, actor) }),
+    run: async (input, actor) => ({ id: await atField('version', () => registerDownload(input, actor)) }),
   }),
   registerImage: request({
     ...write,
@@ -121,7 +122,7 @@ export const packages = {
     input: RegisterImageInput,
     output: Stored,
     audit: 'package.register-image',
-    run: async (input, actor) => ({ id: await registerImage(input, actor) }),
+    run: async (input, actor) => ({ id: await atField('image', () => registerImage(input, actor)) }),
   }),
   deletePackage: request({
     ...write,
