@@ -15,10 +15,6 @@ import { setTabValue } from '@/lib/core/tab-storage';
 import { show } from './deck';
 import { nodeDialog, reviewShowing } from './scaling';
 
-vi.mock('@/components/monitoring/status/capabilities', () => ({
-  useCapabilities: () => ({ rolling: true }),
-}));
-
 const slow = { timeout: 20_000 };
 const administrator = 'administrator';
 const isBefore = (a: Node, b: Node): boolean =>

@@ -67,13 +67,13 @@ function Review() {
           ? { en: 'Apply and restart', zh: '应用并重启' }
           : { en: 'Apply', zh: '应用' }
       }
-      form={
+      form={(review) => (
         <>
           <UnfinishedLines />
           {isEdited ? null : <p>{t({ en: 'There are no changes.', zh: '没有修改。' })}</p>}
+          {review ? <RestartChoices review={review} /> : null}
         </>
-      }
-      choices={(review) => <RestartChoices review={review} />}
+      )}
       details={(review) => review && <ExistingFindings review={review} />}
       onBegun={begun}
       onClose={closeReview}

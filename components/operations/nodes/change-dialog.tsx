@@ -74,7 +74,7 @@ export default function ChangeDialog(props: Props) {
       onBegun={rehearse ? undefined : onBegun}
       onClose={onClose}
       fields={form}
-      form={
+      form={(shown) => (
         <>
           {ha ? (
             <CheckboxField {...form.box('rehearse')}>
@@ -84,17 +84,12 @@ export default function ChangeDialog(props: Props) {
               })}
             </CheckboxField>
           ) : null}
-          {leaving.length > 0 ? <LostTables clusterId={clusterId} nodes={leaving} /> : null}
           {add.some(isWorker) && changeMethod(view.spec, nodeChange).way !== 'full-stop' ? (
             <CheckboxField {...form.box('start')}>
               {t({ en: 'Start the new data and compute nodes', zh: '启动新的数据节点和计算节点' })}
             </CheckboxField>
           ) : null}
-        </>
-      }
-      choices={(shown) => (
-        <>
-          {shown.restart.length > 0 ? (
+          {shown?.restart.length ? (
             <CheckboxField {...form.box('restarts', 'restart')}>
               {t({
                 en: 'Restart the controllers now, one at a time. If you clear this box, you must restart them later',
@@ -102,7 +97,7 @@ export default function ChangeDialog(props: Props) {
               })}
             </CheckboxField>
           ) : null}
-          {shown.account && role !== 'administrator' ? (
+          {shown?.account && role !== 'administrator' ? (
             <TextField
               {...form.field('password')}
               className="max-w-sm"
@@ -119,6 +114,7 @@ export default function ChangeDialog(props: Props) {
               autoComplete="off"
             />
           ) : null}
+          {leaving.length > 0 ? <LostTables clusterId={clusterId} nodes={leaving} /> : null}
         </>
       )}
     >
