@@ -5,14 +5,9 @@ import { useRequest } from '@/components/form/use-request';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 
-/** Returns the databases and tables a node sees. Refetches when `again` changes. */
-export function useDatabases(clusterId: string, alias: string, again?: number) {
-  const node = { clusterId, alias };
-  return useRequest('listNodeDatabases', node, {
-    queryKey: ['listNodeDatabases', node, again],
-    enabled: alias !== '',
-    retry: 0,
-  });
+/** Returns the databases and tables a node sees. */
+export function useDatabases(clusterId: string, alias: string) {
+  return useRequest('listNodeDatabases', { clusterId, alias }, { enabled: alias !== '', retry: 0 });
 }
 
 const max = 200;
