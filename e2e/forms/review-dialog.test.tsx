@@ -118,6 +118,7 @@ test('neither another cluster nor a health check outdates a review, but a node t
   expect(screen.queryByText(OUTDATED)).toBeNull();
   report('stopped');
   await userEvent.click(button('Check again'));
+  await expect.poll(() => screen.queryByText(OUTDATED)).toBeNull();
   await box();
   expect(screen.queryByText(OUTDATED)).toBeNull();
 });
@@ -167,7 +168,7 @@ test('a refused start shows why and reviews again, and new input clears the refu
   await userEvent.click(button('Rebuild'));
   await screen.findByText('Nothing was started.');
   await expect.poll(() => named(sent, 'reviewOperation').length).toBe(2);
-  expect((await box()).checked).toBe(false);
+  await expect.poll(async () => (await box()).checked).toBe(false);
   expect(router.push).not.toHaveBeenCalled();
   type('Host', 'b');
   expect(screen.queryByText('Nothing was started.')).toBeNull();
@@ -190,5 +191,5 @@ test('a resume that is held back shows its review, which can be checked again wi
   await userEvent.click(button('Start now'));
   await expect.poll(() => router.push.mock.calls).toEqual([['/runs/r1']]);
   expect(sent.map(({ name }) => name)).toEqual(['resumeFromPage', 'reviewResume', 'resumeFromPage']);
-  expect(screen.queryByRole('dialog')).toBeNull();
+  await expect.poll(() => screen.queryByRole('dialog')).toBeNull();
 });

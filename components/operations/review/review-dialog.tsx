@@ -145,7 +145,12 @@ export default function ReviewDialog<Shown>(props: ReviewProps<Shown> & Reviewed
           outdated={
             seen && (
               <div hidden={form.busy} className="empty:hidden">
-                <OutdatedReview clusterId={clusterId} isStale={review.isStale} onCheck={check} />
+                <OutdatedReview
+                  key={review.answeredAt}
+                  clusterId={clusterId}
+                  isStale={review.isStale}
+                  onCheck={check}
+                />
               </div>
             )
           }

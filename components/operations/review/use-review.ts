@@ -39,8 +39,9 @@ const OWN_FIELD = /^(note|startAt|overrideReason)$/;
 
 /** Binds one form element to the review's answers and to the operation's own fields. */
 function useJoined(own: FormBinding, other: FormBinding | undefined): FormBinding {
-  useImperativeHandle(other?.ref, () => own.ref.current as HTMLFormElement);
-  const [placeOwn, placeOther] = [own.place, other?.place];
+  useImperativeHandle(other?.ref, () => own.ref.current as HTMLFormElement, [own.ref]);
+  const placeOwn = own.place;
+  const placeOther = other?.place;
   const place: FormBinding['place'] = useCallback(
     (messages) =>
       (placeOther && !Object.keys(messages).every((path) => OWN_FIELD.test(path)) ? placeOther : placeOwn)(
@@ -63,7 +64,7 @@ export function useReview({ name, clusterId, request, more, held, note = '', fie
     placeholderData: keepPreviousData,
     refetchOnMount: !held && 'always',
   });
-  const isChecking = checking.isFetching;
+  const { isFetching: isChecking, dataUpdatedAt: answeredAt, isStale } = checking;
   const check = (): void => void checking.refetch();
   const error = checking.error && !isChecking ? shownError(checking.error) : undefined;
   // While new input is being reviewed, the previous review's fields stay visible but cannot be submitted.
@@ -87,12 +88,12 @@ export function useReview({ name, clusterId, request, more, held, note = '', fie
     failed: (refusal) => refusal.fields || check(),
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a tick counts only for the review that it was given to
-  useLayoutEffect(() => form.set({ consent: noConsent }), [seen]);
+  useLayoutEffect(() => form.set({ consent: noConsent }), [seen, answeredAt]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a refusal is about the input that was sent
   useLayoutEffect(() => form.clear(), [JSON.stringify(request)]);
   const joined = useJoined(form, fields);
   // Checking the fields would remove the review's errors from them.
   const binding = error ? { ...joined, ifValid() {} } : joined;
   const verdict = seen && checkTerms(seen.control, form.values.terms, zone);
-  return { known, seen, error, isChecking, isStale: checking.isStale, check, form, binding, verdict };
+  return { known, seen, error, isChecking, isStale, answeredAt, check, form, binding, verdict };
 }
