@@ -16,6 +16,18 @@ const STEPS: Record<string, number> = { ArrowDown: 1, ArrowUp: -1 };
 
 const keyOf = ({ href, title, kind }: Hit) => `${kind} ${href} ${title.en}`;
 
+/** Keeps the last answer until the next arrives, and asks again while tables are being listed. */
+function useSearch(q: string) {
+  const { clusterId: current = '' } = useParams<{ clusterId?: string }>();
+  const input = { q, current };
+  return useRequest('search', input, {
+    placeholderData: keepPreviousData,
+    refetchInterval: ({ state }) => (state.data?.isListing ? AGAIN_MS : false),
+    gcTime: 0,
+    retry: false,
+  });
+}
+
 /** The search box. Every result is a link, so choosing one changes nothing. */
 export default function SearchDialog({ typed, onClose }: { typed: string; onClose: () => void }) {
   const t = useT();
@@ -25,17 +37,7 @@ export default function SearchDialog({ typed, onClose }: { typed: string; onClos
   // By key, because tables that arrive later can move a result.
   const [chosen, setChosen] = useState<string>();
   const [isEntered, setEntered] = useState(false);
-  const { clusterId: current = '' } = useParams<{ clusterId?: string }>();
-  const search = useRequest(
-    'search',
-    { q: query, current },
-    {
-      placeholderData: keepPreviousData,
-      refetchInterval: ({ state }) => (state.data?.isListing ? AGAIN_MS : false),
-      gcTime: 0,
-      retry: false,
-    },
-  );
+  const search = useSearch(query);
   const result = search.data;
   const error = search.error ? shownError(search.error) : undefined;
   const hits = result?.hits ?? [];
