@@ -74,8 +74,9 @@ test('the choice to restart the controllers stands before the findings', async (
 
 test('the refusal of a conflicting edit goes once the edit is merged', async () => {
   const key = 'cluster.cfg';
-  const [base, mine, theirs] = ['a=1\n', 'a=1\nb=2\n', 'a=3\n'];
-  const conflict = { key, base, mine, theirs, theirsHash: 'new', entries: [], merged: 'a=3\nb=2\n' };
+  const base = 'a=1\n';
+  const mine = 'a=1\nb=2\n';
+  const conflict = { key, base, mine, theirs: 'a=3\n', theirsHash: 'new', entries: [], merged: 'a=3\nb=2\n' };
   const text = { en: 'It was changed by someone else.', zh: '已被他人修改。' };
   const restart = [{ alias: 'datanode1', names: ['b'] }];
   let isChanged = false;

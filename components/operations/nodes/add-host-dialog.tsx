@@ -31,6 +31,11 @@ const counted = [
   ['computenode', { en: 'Compute nodes', zh: '计算节点' }],
 ] as const;
 
+const withController = {
+  en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add controllers in pairs: one here and one on another host, in the same change',
+  zh: '同时在该主机上添加控制节点。添加控制节点会停止整个集群；控制节点数须为奇数，因此请在本次变更中为另一台主机也添加一个',
+};
+
 function suggested(view: SetupView, { add }: NodeChange, choice: Choice): NewNode[] {
   if (!choice.address || counted.some(([role]) => countProblem(choice[role], 0, MAX_EACH))) return [];
   const { datanode, computenode, controller, zone } = choice as Choice &
@@ -137,12 +142,11 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
         />
       </div>
       {view.spec.ha ? (
-        <CheckboxField {...form.box('controller')} onChange={(controller) => choose({ controller })}>
-          {t({
-            en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add controllers in pairs: one here and one on another host, in the same change',
-            zh: '同时在该主机上添加控制节点。添加控制节点会停止整个集群；控制节点数须为奇数，因此请在本次变更中为另一台主机也添加一个',
-          })}
-        </CheckboxField>
+        <CheckboxField
+          {...form.box('controller')}
+          onChange={(controller) => choose({ controller })}
+          label={withController}
+        />
       ) : null}
       <NodeRows
         clusterId={view.clusterId}

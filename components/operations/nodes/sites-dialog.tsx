@@ -30,7 +30,9 @@ export default function SitesDialog(
       address: addressAfter(nodeChange, address),
     })),
   });
-  const { host, nodes, addresses } = form.values;
+  const { host, nodes } = form.values;
+  // The field trims only when it is left, and the findings follow each keystroke.
+  const addresses = form.values.addresses.map((each) => ({ ...each, address: each.address.trim() }));
   const add = nodes.filter((node) =>
     spec.nodes.some(({ alias, port }) => alias === node.alias && port !== node.port),
   );
