@@ -47,4 +47,9 @@ export const inWizard = (
   </WizardEdits>
 );
 
-export const deployReview = { findings: [], stages: [], control: {}, shown: { password: 'random' } };
+export const deployReview = {
+  findings: [],
+  stages: [],
+  control: { approval: false, freezes: [], estimateMs: 0, mayOverride: false },
+  shown: { password: 'random' },
+};
