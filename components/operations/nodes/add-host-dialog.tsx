@@ -155,16 +155,22 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
         findings={findings}
         field={form.field}
       />
-      <ul className="text-sm text-muted empty:hidden">
-        {free.map(
-          ({ id, address, problem }) =>
-            problem && (
-              <li key={id}>
-                <span className="font-mono">{address}</span>: {t(problem)}
-              </li>
-            ),
-        )}
-      </ul>
+      <Unready hosts={free} />
     </NodeChangeDialog>
   );
+}
+
+/** Says why hosts cannot be chosen. */
+function Unready({ hosts }: { hosts: SetupView['candidates'] }) {
+  const t = useT();
+  const rows = hosts.flatMap(({ id, address, problem }) =>
+    problem ? (
+      <li key={id}>
+        <span className="font-mono">{address}</span>: {t(problem)}
+      </li>
+    ) : (
+      []
+    ),
+  );
+  return rows.length > 0 ? <ul className="text-sm text-muted">{rows}</ul> : null;
 }
