@@ -54,10 +54,15 @@ test('on a phone, an alert’s link leads through sign-in to acknowledging, sile
     await fillSignIn(page, administrator);
     await expect(page).toHaveURL(deck.url + cluster);
     await expect(button(page, 'Start datanode1…')).toBeVisible();
+    const state = page.getByRole('region', { name: 'Cluster state' });
+    await expect(state.getByText(/datanode1 died at \d\d:.*[Ii]ts log shows no shutdown/)).toBeVisible();
+    const isCut = (parts: Element[]) =>
+      parts.some((part) => part.clientWidth > 0 && part.scrollWidth > part.clientWidth);
+    expect(await state.locator('span, p').evaluateAll(isCut)).toBe(false);
     await fits(page, 'nodes');
     const topOf = async (part: Locator) => (await part.boundingBox())?.y ?? Number.NaN;
     const tabs = await topOf(page.getByRole('navigation', { name: 'Cluster', exact: true }));
-    expect(await topOf(page.getByRole('region', { name: 'Cluster state' }))).toBeLessThan(tabs);
+    expect(await topOf(state)).toBeLessThan(tabs);
     expect(await topOf(page.getByRole('grid'))).toBeGreaterThan(tabs);
   });
 
