@@ -13,7 +13,7 @@ const PAGES: [address: RegExp, subjects: Subject[]][] = [
   [/^\/hosts/, ['clusters', 'runs', 'hosts']],
   [/^\/packages/, ['clusters', 'packages']],
   [/^\/alerts/, ['clusters', 'alerts']],
-  [/^\/settings/, ['clusters', 'backups']],
+  [/^\/settings/, ['clusters', 'backups', 'hosts']],
   [/^\/audit/, ['audit']],
 ];
 

@@ -39,7 +39,6 @@ function handlersOf(store: LiveStore, again: () => void): Handlers {
       outdate(changes);
       setConnected(true);
     },
-    run: (run) => store.set({ run }),
     beat: ({ now, at, intervalMs, diskFull = false }) => {
       store.heardAt = tabTime();
       if (diskFull !== (store.state.diskFull ?? false)) store.set({ diskFull });

@@ -18,8 +18,6 @@ export interface LiveState {
   watched?: string | undefined;
   /** Name of the open stream, used to report which nodes are on screen. */
   stream?: string;
-  /** The latest run notification. */
-  run?: { clusterId: string; runId: string; status: string };
 }
 
 /** When the status was last confirmed (server time), and the browser's clock offset. */

@@ -43,15 +43,6 @@ export function useLiveLink(): LiveLink {
   return useLive(({ link }) => link);
 }
 
-/** Calls `changed` whenever a run of the cluster starts, progresses or finishes. */
-export function useRunNudge(clusterId: string, changed: () => void): void {
-  const run = useLive((state) => (state.run?.clusterId === clusterId ? state.run : undefined));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new nudge counts, not a new function
-  useEffect(() => {
-    if (run) changed();
-  }, [run]);
-}
-
 /** Keeps a cluster's status current on a page whose address does not name it. */
 export function useWatchedCluster(clusterId: string): void {
   const store = useLiveStore();

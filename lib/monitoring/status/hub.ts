@@ -14,7 +14,6 @@ interface HubEvents {
   confirmed: [status: ClusterStatus];
   summaries: [changed: StatusSummary[], gone: string[]];
   alerts: [counts: AlertCounts];
-  run: [nudge: LiveEvents['run']];
 }
 
 /** Holds the live state of all clusters. There is one per process. */

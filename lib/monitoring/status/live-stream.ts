@@ -88,7 +88,6 @@ class LiveStream {
           this.send('glances', { changed, ...(gone.length > 0 ? { gone } : {}) });
       }),
       onHub('alerts', (counts) => this.send('alerts', visibleCounts(counts, access))),
-      onHub('run', (nudge) => sees(nudge.clusterId) && this.send('run', nudge)),
     ];
     const beat = setInterval(() => this.beat(), BEAT_MS);
     streams().set(this.id, this);

@@ -136,7 +136,6 @@ function quietly(work: () => Promise<void>): Promise<void> {
 async function tellRun(runId: string): Promise<void> {
   const run = await db().run.findUnique({ where: { id: runId }, select: { clusterId: true, status: true } });
   if (!run) return;
-  hub().events.emit('run', { runId, ...run });
   await readRuns();
   if (activeStatuses.some((status) => status === run.status)) return;
   await readClusters();

@@ -25,8 +25,6 @@ export interface LiveEvents {
   };
   /** What has changed in Deck: at first while the tab had no stream, later as it happens. */
   changes: SentChange[];
-  /** A run changed. This is only a hint to fetch it again. */
-  run: { clusterId: string; runId: string; status: string };
   /** Sent every second. `now` is the server's clock, and `at` is when the status was last confirmed. `diskFull` refers to Deck's own disk. */
   beat: { now: number; at?: number; intervalMs?: number; diskFull?: boolean };
 }

@@ -1,7 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { isInJob } from '@/lib/core/scheduler/faults';
+import { subjects } from '@/lib/core/subjects';
 import { Prisma } from '../generated/client';
-import { announceRows } from './announce';
+import { announce, announceRows } from './announce';
 import { addRead } from './reads';
 import { addRows, overlap, type Rows, type Tables, tablesIn } from './tables';
 import type { WriteListener } from './writes';
@@ -96,6 +97,7 @@ export class Tracker implements WriteListener {
     // After an error, the values are read again, and their queries report it.
     const version = await this.source.outsideVersion().catch(() => undefined);
     if (version === undefined || version !== this.version) this.dropAll();
+    if (version !== undefined && this.version !== undefined && version !== this.version) announce(subjects);
     this.version = version;
   }
 
