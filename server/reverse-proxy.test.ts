@@ -1,31 +1,20 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { addressProblem } from '@/components/entry/shell/address-problem';
-import { failedActionError } from '@/components/form/gateway-error';
+import { shownError } from '@/components/form/use-request';
 import { gatewayError } from '@/lib/core/http/gateway-error';
-
-afterEach(() => vi.unstubAllGlobals());
 
 test('a proxy’s status names its setting, and other statuses are not blamed on a proxy', () => {
   expect(gatewayError(413)?.remedy?.en).toContain('client_max_body_size');
   expect([0, 200, 500].map(gatewayError)).toEqual([undefined, undefined, undefined]);
 });
 
-test('a failed action is explained by its own request only', async () => {
-  const page = 'http://deck.example/hosts';
-  const entries = [
-    { name: page, startTime: 1, responseStatus: 413 },
-    { name: page, startTime: 5, responseStatus: 504 },
-    { name: 'http://deck.example/api/hosts', startTime: 9, responseStatus: 502 },
-  ];
-  vi.stubGlobal('location', { href: `${page}#a` });
-  class LateObserver {
-    constructor(private readonly report: (list: object) => void) {}
-    observe = () => setImmediate(() => this.report({ getEntries: () => entries }));
-    disconnect = vi.fn();
-  }
-  vi.stubGlobal('PerformanceObserver', LateObserver);
-  const codes = (await Promise.all([4, 8].map(failedActionError))).map((error) => error?.code);
-  expect(codes).toEqual(['PROXY-TIMEOUT', undefined]);
+test('a failed request shows Deck’s own error, or else what a proxy means by its status', () => {
+  const errors = [{ status: 503, shown: { code: 'STANDBY' } }, { status: 504 }, {}];
+  expect(errors.map((error) => shownError(error).code)).toEqual([
+    'STANDBY',
+    'PROXY-TIMEOUT',
+    'DECK-UNREACHABLE',
+  ]);
 });
 
 test.each([

@@ -52,12 +52,18 @@ export function renderChangedPage(): void {
   if (page.hasOwnChange) renderPage();
 }
 
+/** The stream repeats the user's own change, dated a little late. That must not outdate a review that followed it. */
+const ECHO_MS = 500;
+let ownChangeAt = Number.NEGATIVE_INFINITY;
+
 /** A query's key is the name of its request and the input. A review is only marked as outdated. */
 export function outdate(sent: SentChange[], isOwn = false): void {
   page.hasOwnChange ||= isOwn;
+  if (isOwn) ownChangeAt = tabTime();
   for (const { readers, ageMs, ...rest } of sent) {
     const change = { ...rest, at: tabTime() - ageMs };
     if (change.at >= page.renderedAt) page.changes = merged([...page.changes, change]);
+    const isEcho = Math.abs(change.at - ownChangeAt) < ECHO_MS;
     const isOutdated = (query: Query): boolean => {
       const [name, input] = query.queryKey as [
         string,
@@ -66,7 +72,7 @@ export function outdate(sent: SentChange[], isOwn = false): void {
       return (
         readers.includes(name) &&
         concerns(change, input?.clusterId ?? input?.input?.clusterId) &&
-        change.at >= (askedAt.get(query) ?? 0)
+        (isEcho && query.meta?.isKept ? ownChangeAt : change.at) >= (askedAt.get(query) ?? 0)
       );
     };
     for (const query of tabQueries.getQueryCache().findAll({ predicate: isOutdated })) void readAgain(query);

@@ -1,7 +1,7 @@
 'use client';
 
+import { OperationButton } from '@/components/operations/review/operation-button';
 import { useBegin } from '@/components/operations/review/use-begin';
-import { OperationButton } from '@/components/table-backups/operation-button';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';

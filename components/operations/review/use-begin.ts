@@ -2,7 +2,8 @@
 
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { InputOf, Kind } from '@/lib/registry/kinds';
-import { type StartHandlers, useStart } from './use-start';
+import type { StartHandlers } from './use-open-started';
+import { useStart } from './use-start';
 
 /** As `useStart`, for an operation, whose kind decides the type of its input. */
 export function useBegin(handlers?: StartHandlers) {

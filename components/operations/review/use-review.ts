@@ -9,7 +9,7 @@ import type { ControlledReview } from '@/lib/change-control/start';
 import { useZone } from '@/lib/core/i18n/client';
 import { givenConsent, noConsent } from './consent-fields';
 import { checkTerms, noTerms } from './start-terms';
-import { type StartName, useOpenStarted } from './use-start';
+import { type StartName, useOpenStarted } from './use-open-started';
 
 /** The request that reviews what another one starts. Both take the same input. */
 const reviews = {

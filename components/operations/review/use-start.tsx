@@ -1,38 +1,15 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useRef, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { lazily } from '@/components/ui/lazily';
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { PageOutcome } from '@/lib/change-control/start';
-import { requestPath } from '@/lib/change-control/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { InputOf } from '@/lib/entry/api/requests';
-import { runPath } from '@/lib/runs/run-path';
+import { type StartHandlers, type StartName, useOpenStarted } from './use-open-started';
 
 const ReviewDialog = lazily(() => import('./review-dialog'));
-
-/** The requests that start a run through change control. */
-export type StartName = 'startOperation' | 'resumeFromPage' | 'setAutoRestartFromPage';
-
-export interface StartHandlers {
-  /** Called once the run or its request is stored. */
-  begun?: (() => void) | undefined;
-  refused?: () => void;
-}
-
-/** Returns the function that opens a started run, or the request that waits for it. */
-export function useOpenStarted(begun: StartHandlers['begun']): (outcome: PageOutcome) => void {
-  const router = useRouter();
-  return (outcome) => {
-    if (outcome.state === 'held') return;
-    begun?.();
-    const here = window.location.pathname;
-    const path = outcome.state === 'started' ? runPath(outcome.runId, here) : requestPath(outcome.requestId);
-    if (path !== here) router.push(path);
-  };
-}
 
 /** Starts a run and opens its progress. If a finding, a freeze or a required approval holds it back, `dialog` asks how to proceed. */
 export function useStart<N extends StartName>(name: N, { begun, refused }: StartHandlers = {}) {

@@ -1,7 +1,7 @@
 'use client';
 
 import { useRequestForm } from '@/components/form/use-request-form';
-import { OperationButton } from '@/components/table-backups/operation-button';
+import { OperationButton } from '@/components/operations/review/operation-button';
 import { DrillButton } from '@/components/table-backups/restore/point-buttons';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

@@ -1,7 +1,7 @@
 'use client';
 
 import { shownError, useRequest } from '@/components/form/use-request';
-import { OperationButton } from '@/components/table-backups/operation-button';
+import { OperationButton } from '@/components/operations/review/operation-button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';

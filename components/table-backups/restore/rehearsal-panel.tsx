@@ -1,6 +1,6 @@
 'use client';
 
-import { OperationButton } from '@/components/table-backups/operation-button';
+import { OperationButton } from '@/components/operations/review/operation-button';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { FoldRow } from '@/components/ui/fold-row';
 import { Notice } from '@/components/ui/notice';

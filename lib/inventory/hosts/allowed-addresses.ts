@@ -1,9 +1,9 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
+import { atField } from '@/lib/core/input/at-field';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Credential } from '@/lib/platform/db/generated/client';
-import { atField } from '../at-field';
 import { addressList, locationOf, outside, withAddresses, withoutAddress } from './address-range';
 import { type CredentialChoice, SaveAddressesInput } from './credential-schemas';
 

@@ -1,9 +1,9 @@
 // Corrects the login and address of hosts that have no deployed cluster yet, such as after a typing error.
 import 'server-only';
+import { atField } from '@/lib/core/input/at-field';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type Host, Prisma } from '@/lib/platform/db/generated/client';
-import { atField } from '../at-field';
 import { requireFreeNodeAddress } from './add-hosts';
 import { type Endpoint, locationOf, requireAddress } from './address-range';
 import { chooseCredential, mayAllowAddress } from './allowed-addresses';

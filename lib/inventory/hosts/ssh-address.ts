@@ -1,9 +1,9 @@
 import 'server-only';
 import { AppError, toAppError } from '@/lib/core/errors';
+import { atField } from '@/lib/core/input/at-field';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Host } from '@/lib/platform/db/generated/client';
-import { atField } from '../at-field';
 import { type Endpoint, locationOf, requireAddress } from './address-range';
 import { changedRoute, requireAdministrator } from './route';
 import { proveSameMachine } from './same-machine';

@@ -1,5 +1,7 @@
 // @needs hosts=0
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Change } from '@/lib/core/subjects';
+import { followChanges } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { saveStatusSettings, statusSettings } from '@/lib/platform/settings/status';
 import { emitRunEvent } from '@/lib/runs/events';
@@ -97,15 +99,19 @@ test('the stream starts with its ID, the cluster summaries and a status snapshot
   await expect.poll(() => reader.ended).toBe(true);
 });
 
-test('a run’s status change is sent to a stream that has no cluster selected', async () => {
-  const reader = new Reader();
+test('the end of a run outdates what it may have changed on its cluster', async () => {
+  const stop = new AbortController();
+  const told: Change[] = [];
+  followChanges(0, (changes) => told.push(...changes), stop.signal);
   const plan = { version: 1, kind: 'start', title: { en: 'Start', zh: '启动' }, stages: [] };
   const run = await db().run.create({
     data: { kind: 'start', clusterId, status: 'succeeded', plan, requestedBy: 'test' },
   });
   emitRunEvent({ runId: run.id, what: 'changed' });
-  await expect.poll(() => reader.of('run')[0]).toEqual({ clusterId, runId: run.id, status: 'succeeded' });
-  reader.stop.abort();
+  const clusters = expect.arrayContaining([clusterId]);
+  for (const subject of ['runs', 'data'])
+    await expect.poll(() => told).toContainEqual(expect.objectContaining({ subject, clusters }));
+  stop.abort();
 });
 
 test('visible rows can be set only while the stream is open', async () => {

@@ -1,9 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
 import { allowHostRetry, allowKeyRetry } from '@/lib/cluster/records/rejected-logins';
+import { atField } from '@/lib/core/input/at-field';
 import { fingerprintRule } from '@/lib/core/input/patterns';
 import { textWithRemedy } from '@/lib/core/remedies/remedies';
-import { atField } from '@/lib/inventory/at-field';
 import { requireAddress } from '@/lib/inventory/hosts/address-range';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
 import { fetchKey, fixHost, recheckHosts } from '@/lib/inventory/hosts/check-hosts';

@@ -2,7 +2,7 @@ import 'server-only';
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
 import { bodyWithin } from '@/lib/core/http/body';
-import { atField } from '@/lib/inventory/at-field';
+import { atField } from '@/lib/core/input/at-field';
 import { addLicence, listLicences } from '@/lib/inventory/licences/licences';
 import { damageOf } from '@/lib/inventory/packages/intact';
 import {

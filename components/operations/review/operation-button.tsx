@@ -1,15 +1,15 @@
 'use client';
 
 import { type ComponentProps, type ReactNode, useState } from 'react';
-import type { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { InputOf, Kind } from '@/lib/registry/kinds';
+import type { OperationDialog } from './operation-dialog';
 
 const Review = lazily<ComponentProps<typeof OperationDialog>>(async () => ({
-  default: (await import('@/components/operations/review/operation-dialog')).OperationDialog,
+  default: (await import('./operation-dialog')).OperationDialog,
 }));
 
 interface Props<K extends Kind> {
