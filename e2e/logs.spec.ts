@@ -47,8 +47,7 @@ test('logs of running and stopped nodes can be filtered, searched, opened at a t
   const streams = openStreams(page);
   const runId = arranged.runId as string;
   await page.goto(`/runs/${runId}`);
-  // Browsers allow six connections per address, so a tab uses only one.
-  await expect.poll(streams).toEqual(['/api/followRun']);
+  await expect.poll(() => streams().sort()).toEqual(['/api/followRun', '/api/live']);
 
   await test.step('a data node’s log is read through its agent, newest line first', async () => {
     await open(page, clusterId, 'nodes=datanode1');
@@ -140,7 +139,7 @@ test('logs of running and stopped nodes can be filtered, searched, opened at a t
   await test.step('follow mode shows new lines, even after log rotation, and pauses when the user scrolls away', async () => {
     await open(page, clusterId, 'nodes=datanode2&follow=1');
     await expect(page.getByText('Following')).toBeVisible();
-    await expect.poll(streams).toEqual(['/api/followLogs']);
+    await expect.poll(() => streams().sort()).toEqual(['/api/followLogs', '/api/live']);
     await append(second, 'datanode2.log', `${await stampNow(second)} <INFO> :written while followed`);
     await expect(log(page)).toContainText('written while followed');
     await onHost(second, `cd ${logDir} && mv datanode2.log 20240101000000datanode2.log`);

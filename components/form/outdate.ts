@@ -29,6 +29,8 @@ const page = {
   renderedAt: 0,
   /** Also those that the page does not show, because the Back button returns to pages as they were. */
   changes: [] as Change[],
+  /** Those that the last rendering was for. */
+  rendering: [] as Change[],
   /** If the request for a page fails, Next leaves for the browser's error page. */
   isConnected: false,
   hasOwnChange: false,
@@ -42,13 +44,14 @@ export function setConnected(isConnected: boolean): void {
 /** Renders the page again, as part of the caller's transition if it has one. */
 export function renderPage(): void {
   page.renderedAt = tabTime();
-  page.changes = [];
+  page.rendering = page.changes.splice(0);
   page.hasOwnChange = false;
   page.render?.();
 }
 
-/** After the user's own change, the page does not wait for the stream, and no dialog holds it. */
-export function renderChangedPage(): void {
+/** Renders the user's own change at once, even under a dialog. With `later`, it waits like anyone else's. */
+export function renderChangedPage({ later = false } = {}): void {
+  if (later) page.hasOwnChange = false;
   if (page.hasOwnChange) renderPage();
 }
 
@@ -58,7 +61,7 @@ let ownChangeAt = Number.NEGATIVE_INFINITY;
 
 /** A query's key is the name of its request and the input. A review is only marked as outdated. */
 export function outdate(sent: SentChange[], isOwn = false): void {
-  page.hasOwnChange ||= isOwn;
+  page.hasOwnChange ||= isOwn && sent.length > 0;
   if (isOwn) ownChangeAt = tabTime();
   for (const { readers, ageMs, ...rest } of sent) {
     const change = { ...rest, at: tabTime() - ageMs };
@@ -105,8 +108,13 @@ export function useCurrentPage(path: string, clusterId: string | undefined): voi
       page.render = undefined;
     };
   }, [router]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a navigation discards the rendering that is under way
+  useEffect(() => {
+    page.changes = merged([...page.changes, ...page.rendering]);
+  }, [path]);
   useEffect(() => {
     if (isRendering) return;
+    page.rendering = [];
     const timer = setInterval(() => {
       if (!page.isConnected || tabTime() - page.renderedAt < PAUSE_MS) return;
       const isOutdated = page.changes.some((change) => outdatesPage(change, path, clusterId));

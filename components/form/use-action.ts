@@ -20,6 +20,8 @@ export interface Outcomes<T> {
   done?: (data: T) => unknown;
   failed?: (error: ShownError) => void;
   success?: Text | undefined;
+  /** The result holds a secret that Deck cannot show again, so it does not wait for a page that may never come. */
+  showsOnce?: boolean;
 }
 
 export interface Running<I> {
@@ -56,13 +58,15 @@ export function useAction<T>(given: string | Action<never, T>, outcomes: Outcome
       setBusy(false);
       return outcomes.failed?.(shown);
     }
-    // Only the result is a transition. While an asynchronous one is pending, React holds back every navigation.
-    startTransition(() => {
+    const finish = (): void => {
       if (outcomes.success) toast('ok', t(outcomes.success));
       outcomes.done?.(data);
-      renderChangedPage();
+      renderChangedPage({ later: outcomes.showsOnce });
       setBusy(false);
-    });
+    };
+    if (outcomes.showsOnce) finish();
+    // Only the result is a transition. While an asynchronous one is pending, React holds back every navigation.
+    else startTransition(finish);
   };
   return { run: (input) => void run(input), busy, error, clear: () => setError(undefined) };
 }

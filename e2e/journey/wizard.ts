@@ -219,8 +219,8 @@ export async function watchRun(page: Page, { aside }: Clicks): Promise<string> {
   await runEnds(page);
   const wizard = page.getByRole('navigation', { name: 'Deployment steps' });
   await expect(wizard.getByText('done', { exact: true })).toHaveCount(4);
-  // The previous page had its own stream.
-  expect(streams.slice(streams.findIndex((url) => url.includes('/followRun')))).toHaveLength(1);
+  // The page is rendered again several times, and keeps its stream.
+  expect(streams.filter((url) => url.includes('/followRun'))).toHaveLength(1);
   await aside('the steps are unfolded', async () => {
     for (const button of await page.getByRole('button', { name: 'Steps', exact: true }).all())
       await button.click();

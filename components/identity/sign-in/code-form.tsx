@@ -31,7 +31,11 @@ interface Props {
 export function CodeForm({ purpose, done }: Props): ReactNode {
   const { verb, send } = purposes[purpose];
   const form = useFields({ code: '' });
-  const { run, ...state } = useAction<Code, string[]>(send, { done, failed: () => form.set({ code: '' }) });
+  const { run, ...state } = useAction<Code, string[]>(send, {
+    done,
+    showsOnce: purpose === 'renew',
+    failed: () => form.set({ code: '' }),
+  });
   return (
     <ActionForm form={{ ...form, ...state, send: () => run(form.checked()) }} verb={verb}>
       <TextField

@@ -27,7 +27,7 @@ export function EnrolForm({ offer, replaces, atSignIn, done }: Props) {
   const [{ key, qr, ticket }] = useState(offer);
   const form = useFields({ code: '', current: '' });
   const enrol = (input: EnrolInput) => (atSignIn ? takeStep(input) : post('enrolAuthenticator', input));
-  const { run, ...state } = useAction(enrol, { done });
+  const { run, ...state } = useAction(enrol, { done, showsOnce: true });
   const send = () => run({ ...form.checked(), ticket });
   return (
     <ActionForm form={{ ...form, ...state, send }} verb={{ en: 'Confirm', zh: '确认' }}>

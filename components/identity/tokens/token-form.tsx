@@ -24,6 +24,7 @@ export function TokenForm({
   const form = useRequestForm('createToken', {
     values: { name: '', role: 'viewer', clusterIds: null, days: 90 },
     done: ({ secret }) => done(secret),
+    showsOnce: true,
     success: { en: 'Token created.', zh: '已创建令牌。' },
   });
   const { clusterIds } = form.values;

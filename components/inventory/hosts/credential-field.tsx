@@ -37,10 +37,12 @@ export function firstLogin(offered: CredentialChoice[], id = proposedCredential(
   return { ...emptyCredential, id: id ?? NEW, firstId: id ?? '' };
 }
 
-/** Makes a form store a new credential before it is sent. Deck keeps only one copy, however often that is repeated. */
+/** Makes a form store a new credential before it is sent. */
 export function useNewCredential<V extends { login: Login }>(form: RequestForm<V>): RequestForm<V> {
   const { run, busy, error, clear } = useAction(async (login: Login) => {
     login.id = (await post('createCredential', filled(login))).id;
+    // A second attempt must not store it again.
+    (form as unknown as Props['form']).field('login.id').onChange(login.id);
     form.send();
   });
   const inLogin = Object.entries(error?.fields ?? {}).map(([path, text]) => [`login.${path}`, text]);

@@ -120,10 +120,10 @@ export function TargetForm({ row, done, ...choices }: TargetChoices & { row?: Ta
       <ErrorNotice error={form.error ?? failure} />
       <TestResult notes={notes} hasFailed={hasFailed} />
       <div className="flex gap-2">
-        <Button type="submit" kind="primary" busy={form.busy || (testing.busy && test?.saves)}>
+        <Button type="submit" kind="primary" busy={form.busy || testing.busy}>
           {t(hasFailed || notes?.length ? { en: 'Save anyway', zh: '仍然保存' } : { en: 'Save', zh: '保存' })}
         </Button>
-        <Button busy={testing.busy && !test?.saves} onClick={() => form.ifValid(() => testing.run(false))}>
+        <Button busy={form.busy || testing.busy} onClick={() => form.ifValid(() => testing.run(false))}>
           {t({ en: 'Test', zh: '测试' })}
         </Button>
       </div>

@@ -15,7 +15,7 @@ import { tablePath } from '@/lib/workspace/data/address';
 export function KeptTables({ clusterId, mayOperate }: { clusterId: string; mayOperate: boolean }) {
   const t = useT();
   const { data: kept, error } = useRequest('getKeptTables', { clusterId });
-  const data = error ? { tables: [], problem: shownError(error).text } : kept;
+  const data = error ? { tables: kept?.tables ?? [], problem: shownError(error).text } : kept;
   const list = useShortList(data?.tables ?? [], { size: 5 });
   if (!data || (data.tables.length === 0 && !data.problem)) return null;
   const title = t({ en: 'Tables left by restores', zh: '恢复留下的表' });

@@ -35,11 +35,14 @@ const named = new RegExp(
 
 /** In market data, a token is what is traded. Its symbol is shorter than any access token. */
 const tradedToken =
-  /^(?:(?:base|quote)_?)?token(?:_?(?:id|name|symbol|pair|type))?\s*=\s*["'`][\w./-]{1,12}["']?$/i;
+  /^(?:(?:base|quote)_?)?token(?:_?(?:id|name|symbol|pair|type))?\s*=\s*["'`]([\w./-]{1,12})["']?$/i;
+/** A one-time code has only digits, and a random key has lower-case letters with digits. */
+const isSymbol = (value = ''): boolean => /[a-z]/i.test(value) && !(/[a-z]/.test(value) && /\d/.test(value));
 const inCondition = /\b(?:where\s+|(?:and|or|having)[ \t]+|where\b[^;()\n]*,[ \t]*)\(*(?:\w+\.)?$/i;
 
 function hideNamed(found: string, name: string, at: number, script: string): string {
-  const isColumn = tradedToken.test(found) && inCondition.test(script.slice(Math.max(0, at - 200), at));
+  const isColumn =
+    isSymbol(tradedToken.exec(found)?.[1]) && inCondition.test(script.slice(Math.max(0, at - 200), at));
   return isColumn ? found : `${name}***`;
 }
 

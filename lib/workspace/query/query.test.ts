@@ -35,6 +35,7 @@ test.each([
   'select * from t where password="s3cret"',
   'select * from t where accessToken="s3cret"',
   'select * from t where token="s3cret0123456789"',
+  'select * from t where user="a" and token="s3cret"',
   'update t set a = 1, token="s3cret" where id = 1',
 ])('a secret stays masked: %s', (script) => {
   expect(withoutSecrets(script, String, 10_000)).not.toContain('s3cret');
