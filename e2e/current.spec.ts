@@ -85,7 +85,7 @@ test('a menu works with arrow keys, a slow review is aborted, and a slow page or
     const sent = page.waitForRequest('**/api/changeOwnPassword', { timeout: 5000 });
     await page.getByRole('button', { name: 'Change password' }).click();
     await sent;
-  }).toPass();
+  }).toPass({ timeout: 120_000 });
   const held = Promise.withResolvers<void>();
   await page.route('**/packages?*', (route) => held.promise.then(() => route.continue()));
   await page.getByRole('link', { name: 'Packages' }).click();
@@ -104,7 +104,7 @@ test('a tooltip opens for the mouse and for touch', async ({ browser, deck, arra
     const text = await time.getAttribute('title');
     await time.tap();
     await expect(page.locator('[data-tooltip]')).toHaveAttribute('data-tooltip', text, { timeout: 3000 });
-  }).toPass();
+  }).toPass({ timeout: 120_000 });
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-tooltip]')).toHaveCount(0);
   await time.hover();
@@ -120,9 +120,9 @@ test('a tab of an older build says so, keeps what was typed, and changes nothing
   await signIn(page);
   await page.goto('/settings/tokens');
   await expect(async () => {
-    await page.getByRole('button', { name: 'Create token' }).first().click();
+    await page.getByRole('button', { name: 'New token' }).first().click();
     await expect(page.getByRole('dialog')).toBeVisible({ timeout: 2000 });
-  }).toPass();
+  }).toPass({ timeout: 120_000 });
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('from an old tab');
   await page.route('**/api/*', (route) =>
