@@ -7,9 +7,11 @@ class Source extends EventTarget {
   onopen = () => {};
   onerror = () => {};
   closed = false;
+  address: string;
 
-  constructor(readonly address: string) {
+  constructor(url: URL) {
     super();
+    this.address = `${url.pathname}?after=${url.searchParams.get('after')}`;
     Source.opened.push(this);
   }
 
@@ -62,6 +64,8 @@ beforeEach(() => {
     vi.fn(async () => ({ status, ok: status === 200, json: async () => ({}) })),
   );
   const location = { pathname: '/runs/r1', search: '?step=a', assign };
+  vi.stubGlobal('location', { href: 'http://deck/runs/r1' });
+  vi.stubGlobal('document', new EventTarget());
   vi.stubGlobal('window', Object.assign(new EventTarget(), { location }));
 });
 afterEach(() => {

@@ -22,6 +22,8 @@ const firstWaitMs = 500;
 const longestWaitMs = 5000;
 /** Over HTTP/1.1, all tabs of a browser share six connections, and pages need some too. More streams take turns. */
 const MOST_STREAMS = 4;
+/** Of those, the ones that do not yield first. */
+const MOST_COSTLY = 2;
 const TURN_MS = 2000;
 
 function waitMs(failures: number): number {
@@ -48,6 +50,12 @@ async function isSignedOut(): Promise<boolean> {
   return error?.status === 401;
 }
 
+interface Notice {
+  id: number;
+  state: 'opened' | 'still open' | 'closed';
+  isCheap: boolean | undefined;
+}
+
 class Reader {
   private source: EventSource | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -56,17 +64,13 @@ class Reader {
   private readonly id = Math.random();
   /** Reaches the other streams of this and other tabs. Unlike a lock, it also exists on plain HTTP. */
   private readonly others = new BroadcastChannel('streams');
-  /** The open streams that were opened after this one. */
-  private readonly newer = new Set<number>();
+  /** The open streams that this one gives way to: newer ones of its kind, and all costly ones if it is cheap. */
+  private readonly ahead = new Set<number>();
 
   constructor(private readonly options: StreamReader) {
     window.addEventListener('online', this.atOnce);
     document.addEventListener('visibilitychange', this.open);
-    this.others.onmessage = ({ data: [id, isOpen] }) => {
-      if (isOpen) this.newer.add(id);
-      else this.newer.delete(id);
-      if (this.source && this.newer.size >= MOST_STREAMS - (options.yieldsFirst ? 1 : 0)) this.again(TURN_MS);
-    };
+    this.others.onmessage = ({ data }) => this.hear(data);
     this.open();
   }
 
@@ -83,12 +87,25 @@ class Reader {
     this.others.close();
   }
 
+  private tell(state: Notice['state']): void {
+    this.others.postMessage({ id: this.id, state, isCheap: this.options.yieldsFirst } satisfies Notice);
+  }
+
+  private hear({ id, state, isCheap }: Notice): void {
+    const { yieldsFirst } = this.options;
+    if (!this.source) return;
+    if (state === 'closed') this.ahead.delete(id);
+    else if (yieldsFirst || (state === 'opened' && !isCheap)) this.ahead.add(id);
+    else if (state === 'opened') this.tell('still open');
+    if (this.ahead.size >= (yieldsFirst ? MOST_STREAMS : MOST_COSTLY)) this.again(TURN_MS);
+  }
+
   private disconnect(): void {
     clearTimeout(this.timer);
     if (!this.source) return;
     this.source.close();
     this.source = undefined;
-    this.others.postMessage([this.id, false]);
+    this.tell('closed');
     this.options.onGap?.();
   }
 
@@ -110,8 +127,8 @@ class Reader {
     url.searchParams.set(BUILD_KEY, BUILD);
     const source = new EventSource(url);
     this.source = source;
-    this.newer.clear();
-    this.others.postMessage([this.id, true]);
+    this.ahead.clear();
+    this.tell('opened');
     source.onopen = () => {
       hasLeft = false;
       this.alive();
