@@ -17,7 +17,7 @@ export function ToastProvider({ children }: { children: ReactNode }): ReactNode 
   const [messages, setMessages] = useState<Message[]>([]);
   const show: Show = useCallback((kind, text) => {
     const id = Math.random();
-    setMessages((all) => [...all.slice(-3), { id, kind, text }]);
+    setMessages((all) => [...all.filter((each) => each.text !== text).slice(-3), { id, kind, text }]);
   }, []);
   const close = (id: number): void => setMessages((all) => all.filter((each) => each.id !== id));
   return (

@@ -54,24 +54,53 @@ test('a wrong directory keeps “Next step” from leaving, but not “Back”, 
   expect(screen.getByRole('button', { name: 'Saved' })).toBeDefined();
 });
 
+const lists = {
+  findings: [],
+  marks: [],
+  files: [],
+  expansions: [],
+  advice: [],
+  layoutAdvice: [],
+  problems: [],
+};
+const check: DraftCheck = { ...lists, memory: {}, claims: noClaims };
+const configuration = (user: string, revision = 1) =>
+  inWizard(
+    user,
+    <ConfigurationEditor cluster={{ ...structuredClone(draft), revision }} initialCheck={check} />,
+    'configuration',
+  );
+
+test('“Next step” waits for the check of the last edit, and goes on only if that finds no error', async () => {
+  const clash = {
+    rule: 'V-NET-01',
+    severity: 'error',
+    message: { en: 'Two nodes share a port.', zh: '端口重复。' },
+  };
+  const taken = draft.spec.nodes.find(({ alias }) => alias === 'agent1').port;
+  const lintDraft = ({ spec }) => ({
+    ...check,
+    findings:
+      spec.nodes.filter(({ port }) => port === taken).length >
+      draft.spec.nodes.filter(({ port }) => port === taken).length
+        ? [clash]
+        : [],
+  });
+  const { sent, router } = show(configuration('clash'), { lintDraft, updateDraft: 2 });
+  await fill('Port · controller1', String(taken));
+  await press('Next step', 'link');
+  await screen.findByText('Fix the errors in this step first.', {}, patiently);
+  await screen.findByText('agent1 has this port too.');
+  expect(inputs(sent, 'updateDraft')).toEqual([]);
+  await fill('Port · controller1', '9555');
+  await press('Next step', 'link');
+  await expect.poll(() => router.push.mock.calls, patiently).toEqual([['/clusters/new/c1/start']]);
+  expect(inputs(sent, 'updateDraft')).toHaveLength(1);
+});
+
 test('a wrong port is reported at its field, stays as typed when the page is rendered again, and is not sent', async () => {
   left.mockClear();
-  const lists = {
-    findings: [],
-    marks: [],
-    files: [],
-    expansions: [],
-    advice: [],
-    layoutAdvice: [],
-    problems: [],
-  };
-  const check: DraftCheck = { ...lists, memory: {}, claims: noClaims };
-  const page = (revision: number) =>
-    inWizard(
-      'port',
-      <ConfigurationEditor cluster={{ ...structuredClone(draft), revision }} initialCheck={check} />,
-      'configuration',
-    );
+  const page = (revision: number) => configuration('port', revision);
   const { sent, rerender } = show(page(1));
   const port = await field('Port · controller1');
   for (const [at, typed] of ['88020', '', '88o2'].entries()) {

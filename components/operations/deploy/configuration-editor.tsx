@@ -69,7 +69,8 @@ export function ConfigurationEditor({ cluster, initialCheck }: Props) {
     draft,
     inputOf: (edited) => ({ spec: edited }),
     isInvalid: problems.length > 0,
-    hasErrors: !busy && !checked.isError && shown.findings.some(({ severity }) => severity === 'error'),
+    isChecking: busy,
+    hasErrors: !checked.isError && shown.findings.some(({ severity }) => severity === 'error'),
   });
   const moveToFreePorts = async (): Promise<void> => {
     const { withoutClashes } = await import('@/lib/core/topology/claims');

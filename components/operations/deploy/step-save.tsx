@@ -1,7 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { type ReactNode, use, useEffect, useRef } from 'react';
+import { type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { focusFirst } from '@/components/form/place-errors';
 import { post } from '@/components/form/requests';
 import { type Running, useAction } from '@/components/form/use-action';
@@ -33,6 +33,8 @@ interface Step<V> {
   isInvalid: boolean;
   /** It can be saved, but not deployed. */
   hasErrors?: boolean;
+  /** Its errors are not known yet. */
+  isChecking?: boolean;
 }
 
 interface StepSave<V> extends Running<V> {
@@ -42,7 +44,10 @@ interface StepSave<V> extends Running<V> {
 }
 
 /** Saves a step, also before “Next step” or “Back” leaves it. A step with errors can only be left backwards. */
-export function useStepSave<V>({ cluster, draft, inputOf, isInvalid, hasErrors }: Step<V>): StepSave<V> {
+export function useStepSave<V>(step: Step<V>): StepSave<V> {
+  const { cluster, draft, inputOf, isInvalid, hasErrors, isChecking } = step;
+  /** Where “Next step” goes once the check has ended. */
+  const [awaited, setAwaited] = useState<string>();
   const t = useT();
   const toast = useToast();
   const router = useRouter();
@@ -69,6 +74,9 @@ export function useStepSave<V>({ cluster, draft, inputOf, isInvalid, hasErrors }
   };
   useEffect(() => {
     slot.current = (href, isOnward) => {
+      const waits = isOnward && isChecking && !fault;
+      setAwaited(waits ? href : undefined);
+      if (waits) return false;
       const obstacle = isOnward && !cluster.deployed && (fault || (hasErrors && fixFirst));
       if (obstacle) {
         toast('error', t(obstacle));
@@ -80,6 +88,7 @@ export function useStepSave<V>({ cluster, draft, inputOf, isInvalid, hasErrors }
       }
       return !obstacle && Boolean(why);
     };
+    if (awaited && !isChecking && slot.current(awaited, true)) router.push(awaited);
     return () => {
       slot.current = undefined;
     };

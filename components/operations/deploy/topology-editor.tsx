@@ -40,14 +40,22 @@ function freeAlias(spec: ClusterSpec, role: Role): string {
   return `${role}${i}`;
 }
 
+function portClash(nodes: NodeSpec[], path: string): Text | undefined {
+  const node = nodes[Number(/^nodes\.(\d+)\.port$/.exec(path)?.[1])];
+  const other =
+    node && nodes.find((each) => each !== node && each.host === node.host && each.port === node.port);
+  return other && { en: `${other.alias} has this port too.`, zh: `${other.alias} 也使用该端口。` };
+}
+
 export function TopologyEditor({ spec, claims, problems, onChange }: Props) {
   const t = useT();
   const id = useId();
   const fieldAt: FieldAt = (name, words) => {
-    const problem = problems.find(({ path }) => path === name);
+    const own = problems.find(({ path }) => path === name);
+    const problem = own ? (words ?? own.text) : portClash(spec.nodes, name);
     return {
       ties: { name, ...(problem && { 'aria-invalid': true, 'aria-describedby': id + name }) },
-      error: <FieldError id={id + name} error={problem && (words ?? problem.text)} />,
+      error: <FieldError id={id + name} error={problem} />,
     };
   };
   const { controllers, scaling } = capabilitiesOf(spec);

@@ -2,10 +2,12 @@ import 'server-only';
 import { dequal } from 'dequal/lite';
 import { addressesAfter, typedPassword } from '@/lib/cluster/records/console-account';
 import { clusterDestroyed, destroyedOf } from '@/lib/cluster/records/destroyed';
+import { installDirectory } from '@/lib/cluster/records/layout';
 import { readClaims } from '@/lib/cluster/records/read-claims';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { UpdateDraftInput } from '@/lib/cluster/records/schemas';
 import { AppError } from '@/lib/core/errors';
+import { atField } from '@/lib/core/input/at-field';
 import { refreshSpecHosts } from '@/lib/core/topology/change-hosts';
 import { asCluster } from '@/lib/core/topology/layouts';
 import { isStandalone } from '@/lib/core/topology/roles';
@@ -159,6 +161,8 @@ export async function updateDraft(
   { wizard = false } = {},
 ): Promise<number> {
   const input = await withLicence(UpdateDraftInput.parse(raw), actor, wizard);
+  const { installDir } = input;
+  if (installDir) atField('installDir', () => installDirectory(installDir));
   await testNewAccount(input, actor);
   const revision = await db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUniqueOrThrow({ where: { id: input.id } });
