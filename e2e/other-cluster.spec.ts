@@ -176,6 +176,7 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
       operation('start', 'rebuild-host', { host: 'none' }),
       operation('start', 'deploy', { until: 'start' }),
       operation('dryRun', 'stop'),
+      ['reviewAutoRestart', { on: true }],
       operation('start', 'maintenance-enter', { host: 'none' }),
       operation('start', 'maintenance-leave', { host: hosts[0] }),
       operation('review', 'licence', licence),

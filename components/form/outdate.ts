@@ -2,6 +2,7 @@
 import { type Query, QueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useEffect, useTransition } from 'react';
+import { retryPage } from '@/lib/core/http/retry-page';
 import { type Change, concerns, merged, type SentChange } from '@/lib/core/subjects';
 import { outdatesPage } from './page-subjects';
 import { tabTime } from './tab-clock';
@@ -31,7 +32,7 @@ const page = {
   changes: [] as Change[],
   /** Those that the last rendering was for. */
   rendering: [] as Change[],
-  /** If the request for a page fails, Next leaves for the browser's error page. */
+  /** The live stream is open, so Deck is up and has this tab's build. */
   isConnected: false,
   hasOwnChange: false,
   render: undefined as (() => void) | undefined,
@@ -108,6 +109,7 @@ export function useCurrentPage(path: string, clusterId: string | undefined): voi
       page.render = undefined;
     };
   }, [router]);
+  useEffect(() => retryPage(() => page.isConnected), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a navigation discards the rendering that is under way
   useEffect(() => {
     page.changes = merged([...page.changes, ...page.rendering]);

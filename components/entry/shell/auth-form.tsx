@@ -28,7 +28,7 @@ const signIn = { en: 'Sign in', zh: '登录' };
 export function AuthForm({ isSetup, lead, askToken, back }: Props): ReactNode {
   const t = useT();
   const [{ error, username }, action, busy] = useActionState(isSetup ? setupAction : signInAction, {});
-  const { ref, group, place, ifValid } = useFields({ token: '', username: '', password: '' });
+  const { ref, group, place, ifValid, set } = useFields({ token: '', username: '', password: '' });
   useEffect(() => {
     // Empties a rejected password.
     if (error && !isSetup) ref.current?.reset();
@@ -38,9 +38,17 @@ export function AuthForm({ isSetup, lead, askToken, back }: Props): ReactNode {
     const fields = new FormData(event.currentTarget);
     ifValid(() => startTransition(() => action(fields)));
   };
+  const clearError = ({ target }: FormEvent): void => set({ [(target as HTMLInputElement).name]: '' });
   const PasswordField = isSetup ? NewPasswordField : TextField;
   return (
-    <form noValidate ref={ref} action={action} onSubmit={submit} className="flex flex-col gap-4">
+    <form
+      noValidate
+      ref={ref}
+      action={action}
+      onSubmit={submit}
+      onInput={clearError}
+      className="flex flex-col gap-4"
+    >
       <h2 className="font-semibold text-base">
         {t(isSetup ? { en: 'Create the first administrator', zh: '创建首个管理员' } : signIn)}
       </h2>

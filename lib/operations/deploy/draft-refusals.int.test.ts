@@ -50,6 +50,7 @@ test.each([
   ['a draft that someone else has changed', 'CLUSTER-CHANGED', { row: { revision: { increment: 1 } } }],
   ['a draft that is being deployed', 'CLUSTER-BUSY', { run: 'running' }],
   ['a draft, and taking another cluster’s name,', 'CLUSTER-NAME', { input: { name: 'taken' } }],
+  ['a draft to a system directory', 'PLAN-DIRECTORY', { input: { installDir: '/etc' } }],
 ])('changing the directory of %s ends with %s', async (_, code, { row = {}, run = 'failed', input }) => {
   const id = await newDraft();
   const { revision } = await getCluster(id);
