@@ -1,6 +1,6 @@
 'use client';
 
-import { useCallback, useRef } from 'react';
+import { useCallback, useReducer, useRef } from 'react';
 import {
   type DefaultValues,
   type FieldError,
@@ -62,6 +62,7 @@ export function useFields<V extends FieldValues>(first: V, { check, schema }: Ch
   const ref = useRef<HTMLFormElement>(null);
   /** A review that follows each keystroke must leave the focus where the user types. */
   const isTyping = useRef(false);
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
   const passed = useRef(first);
   const form = useForm<V>({
     defaultValues: first as DefaultValues<V>,
@@ -96,6 +97,8 @@ export function useFields<V extends FieldValues>(first: V, { check, schema }: Ch
     isTyping.current = true;
     form.setValue(name, value as PathValue<V, Path<V>>, { shouldDirty: true });
     clearErrors(name);
+    // React replays what was entered before the scripts had loaded, when the form does not listen yet.
+    rerender();
   };
   const group = (name: Path<V>, field: string = name): Named => ({
     name,

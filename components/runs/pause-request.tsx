@@ -20,7 +20,8 @@ export function PauseRequestNotice({ run, mayOperate }: Props) {
   const pausing = useAction('pauseRun');
   const words = pauseWords(run.kind);
   const by = run.wish?.by ?? '';
-  const requested = ({ en, zh }: Text) => t({ en: `Requested by ${by}. ${en}`, zh: `由 ${by} 发起。${zh}` });
+  const requested = ({ en, zh }: Text) =>
+    t({ en: `Requested by ${by}. ${en}`, zh: `此请求由 ${by} 提出。${zh}` });
   if (!run.wish || !run.canWish || run.status === 'cancelling') return null;
   const pause = run.wish.wish === 'pause';
   return (

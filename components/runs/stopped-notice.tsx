@@ -27,7 +27,7 @@ const pages: Record<string, { path: string; text: Text }> = {
 function titleOf({ kind, status, wish, error }: RunView): Text {
   if (status === 'paused' && wish) {
     const { paused } = pauseWords(kind);
-    return joinTexts(paused, { en: `Requested by ${wish.by}.`, zh: `由 ${wish.by} 发起。` });
+    return joinTexts(paused, { en: `Requested by ${wish.by}.`, zh: `由 ${wish.by} 暂停。` });
   }
   return status === 'interrupted' && !error
     ? { en: 'The Deck server stopped during this run.', zh: '任务执行期间 Deck 服务曾停止。' }

@@ -13,12 +13,7 @@ interface Props {
 /** Holds what few people need. It opens when a field inside is invalid, so that the browser can point at it. */
 export function Fold({ title, hint, open, children }: Props): ReactNode {
   return (
-    <details
-      open={open}
-      onInvalidCapture={({ currentTarget }) => {
-        currentTarget.open = true;
-      }}
-    >
+    <details open={open}>
       <summary className="py-0.5">
         <span className="font-medium">{title}</span>
         {hint ? <span className="ml-2 text-sm text-muted">{hint}</span> : null}

@@ -151,7 +151,7 @@ export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen,
       </div>
       {isAdding ? (
         // Once it is in use, the form stays even if someone else adds the first package.
-        <div onInputCapture={() => setAnother(true)}>
+        <div onChange={() => setAnother(true)}>
           {inContainers ? (
             <AddImage repository={repository} done={done} />
           ) : (
