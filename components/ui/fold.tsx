@@ -10,7 +10,7 @@ interface Props {
   children: ReactNode;
 }
 
-/** Holds what few people need. It opens when a field inside is invalid, so that the browser can point at it. */
+/** Holds what few people need. A form opens it to show an error inside. */
 export function Fold({ title, hint, open, children }: Props): ReactNode {
   return (
     <details open={open}>
