@@ -10,6 +10,7 @@ import { allRequests } from '@/lib/entry/api/requests';
 import { signOut } from '@/lib/identity/auth/sign-out';
 import { listUsers, updateUser } from '@/lib/identity/auth/update-user';
 import { statusHub } from '@/lib/monitoring/status/hub';
+import { announce } from '@/lib/platform/db/changes/announce';
 import { addUser, signIn, storeTarget } from '@/lib/testing/access/scene';
 import { type Action, loadSurface, type Surface, stubClientComponents } from '@/lib/testing/access/surface';
 import { withDatabase } from '@/lib/testing/runs/with-database';
@@ -199,15 +200,19 @@ test('a live stream carries only the reader’s clusters, and ends when their ro
     clusters: { [own.clusterId]: 'viewer' },
   });
   request.headers = new Headers({ cookie });
-  const received = (await call('GET /api/live')).text();
+  let text = '';
+  const stream = (await call('GET /api/live')).body as ReadableStream<Uint8Array>;
+  const write = (part: string): void => {
+    text += part;
+  };
+  const received = stream.pipeThrough(new TextDecoderStream()).pipeTo(new WritableStream({ write }));
   const { events, summaries, alerts } = statusHub();
-  for (const { clusterId, runId } of [other, own])
-    events.emit('run', { clusterId, runId, status: 'running' });
+  announce(['data'], [other.clusterId, own.clusterId]);
+  await expect.poll(() => text).toContain(`"subject":"data","clusters":["${own.clusterId}"]`);
   events.emit('summaries', [...summaries.values()], [other.clusterId]);
   events.emit('alerts', alerts);
   await updateUser({ id, clusters: {} }, { userName: 'test' });
-  const text = await received;
-  expect(text).toContain(own.runId);
+  await received;
   for (const trace of [other.clusterId, other.runId, other.name, '"open":2'])
     expect(text).not.toContain(trace);
 });

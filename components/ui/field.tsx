@@ -9,6 +9,7 @@ import {
   type SyntheticEvent,
   type TextareaHTMLAttributes,
   useId,
+  useState,
 } from 'react';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -127,11 +128,29 @@ export function trimming({
   };
 }
 
+/** Passes on what was entered before the page's scripts had loaded. The first render after that would undo it. */
+function useEarlyInput(
+  onChange: ((event: never) => void) | undefined,
+): (control: HTMLInputElement | HTMLSelectElement | null) => void {
+  const [adopt] = useState(() => (control: HTMLInputElement | HTMLSelectElement | null) => {
+    if (!control) return;
+    const rendered =
+      'options' in control
+        ? [...control.options].find((each) => each.defaultSelected)?.value
+        : control.getAttribute('value');
+    if ((rendered ?? control.value) !== control.value)
+      onChange?.({ target: control, nativeEvent: {} } as never);
+  });
+  return adopt;
+}
+
 export function TextField({ mono, asTyped, ...props }: InputProps) {
+  const ref = useEarlyInput(props.onChange);
   const className = cx(controlClass, mono && 'font-mono text-sm');
   const isSecret = props.type === 'password';
   return useField(props, (control) => (
     <input
+      ref={ref}
       className={className}
       {...(isSecret ? withSecretValue(control) : control)}
       {...(isSecret || asTyped ? undefined : trimming(props))}
@@ -145,7 +164,8 @@ export function TextAreaField({ mono, ...props }: TextProps & TextareaHTMLAttrib
 }
 
 export function SelectField(props: FieldProps & SelectHTMLAttributes<HTMLSelectElement>) {
-  return useField(props, (control) => <select className={controlClass} {...control} />);
+  const ref = useEarlyInput(props.onChange);
+  return useField(props, (control) => <select ref={ref} className={controlClass} {...control} />);
 }
 
 /** Select options for items with an id and a name. */

@@ -91,8 +91,8 @@ export async function uploadPackage(page: Page, { choose, aside }: Clicks): Prom
 }
 
 export async function newDraft(page: Page, name: string): Promise<string> {
-  await page.getByLabel('Cluster name').fill(name);
   for (const address of hosts) await page.getByRole('checkbox', { name: address }).check();
+  await page.getByLabel('Cluster name').fill(name);
   await page.getByRole('button', { name: 'Create draft and continue' }).click();
   await page.waitForURL('**/download');
   return page.url().split('/').at(-2) as string;

@@ -14,7 +14,7 @@ import { shardOf } from './shard.mjs';
  * @property {boolean} [docker]
  * @property {string} [kind]
  * @property {string} [version]
- * @property {boolean} [isolated] each file gets its own modules, because it mocks some
+ * @property {boolean} [isolated] each file gets its own modules, because it mocks some or simulates a browser
  * @property {'postgresql' | 'shipped-node'} [variant] a second run, with this program
  * @property {boolean} [onShippedNode] it runs on the Node.js of the release, if that is installed
  * @property {string} [suite] the folder of a long suite
@@ -36,7 +36,7 @@ const DEFAULT_HOSTS = 3;
 const LAYERS = [
   [/^scripts\/verify\.mjs$/, 'verify'],
   [/\.int\.test\.ts$|^e2e\/cancelled-runs\/.*\.walk\.ts$/, 'integration'],
-  [/^(lib|e2e|scripts|server)\/.*\.test\.tsx?$/, 'unit'],
+  [/^(lib|e2e|scripts|server)\/.*\.test\.ts$|^e2e\/.*\.test\.tsx$/, 'unit'],
   [/^e2e\/.*\.(spec|walk)\.ts$|^scripts\/build-check\.mjs$/, 'e2e'],
 ];
 /** The quick check has these beside verify and the unit tests. */
@@ -79,7 +79,7 @@ function asTest(file, paths) {
   // The journey shows no Chinese page, so the quick check installs no fonts.
   if (layer === 'e2e' && !isLight) programs.push('chromium', ...(QUICK.test(file) ? [] : ['fonts']));
   if (usesPostgresql()) programs.push('postgresql');
-  const isolated = /^vi\.mock\(/m.test(text);
+  const isolated = /^(vi\.mock\(|\/\/ @vitest-environment )/m.test(text);
   const title = runsInFull ? undefined : short;
   // The quick check covers the Node.js that started it, which may be the oldest that Deck supports.
   const onShippedNode = !isLight && !QUICK.test(file);

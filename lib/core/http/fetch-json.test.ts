@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { BUILD } from '@/lib/core/build';
 import { type FetchError, fetchJson } from './fetch-json';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -14,11 +15,11 @@ const failure = () => fetchJson<never>('/api/hosts').catch((error: FetchError) =
 test('reads with GET, and posts a body as JSON', async () => {
   const read = answerWith(Response.json([1]));
   expect(await fetchJson('/api/hosts')).toEqual([1]);
-  expect(read.mock.calls[0]?.[1]).toEqual({});
+  expect(read.mock.calls[0]?.[1]).toEqual({ headers: { 'deck-build': BUILD } });
   const post = answerWith(Response.json(null));
   const { signal } = new AbortController();
   expect(await fetchJson('/api/hosts', { body: {}, signal })).toBeNull();
-  const headers = { 'content-type': 'application/json' };
+  const headers = { 'content-type': 'application/json', 'deck-build': BUILD };
   expect(post).toHaveBeenCalledWith('/api/hosts', { method: 'POST', headers, body: '{}', signal });
 });
 
