@@ -10,6 +10,7 @@ import { allRequests } from '@/lib/entry/api/requests';
 import { signOut } from '@/lib/identity/auth/sign-out';
 import { listUsers, updateUser } from '@/lib/identity/auth/update-user';
 import { statusHub } from '@/lib/monitoring/status/hub';
+// biome-ignore lint/style/noRestrictedImports: the test announces a change as a write would
 import { announce } from '@/lib/platform/db/changes/announce';
 import { addUser, signIn, storeTarget } from '@/lib/testing/access/scene';
 import { type Action, loadSurface, type Surface, stubClientComponents } from '@/lib/testing/access/surface';
