@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { LiveProvider, useLiveStore } from '@/components/monitoring/status/live-provider';
 import { useAlertCounts } from '@/components/monitoring/status/use-live';
 
-vi.mock('next/navigation', () => ({ usePathname: () => '/clusters' }));
+vi.mock('next/navigation', () => ({ usePathname: () => '/clusters', useRouter: () => ({}) }));
 
 /** Rendered after the stream has delivered an update. */
 function Late() {
