@@ -71,7 +71,8 @@ async function change(subject: Subject, clusterId = 'c1'): Promise<void> {
   );
   await act(async () => {
     outdate([{ subject, clusters: [clusterId], ageMs: 0, readers }]);
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    // The mark and then its notification each take one turn of the event loop.
+    for (let turn = 0; turn < 3; turn++) await new Promise((resolve) => setTimeout(resolve));
   });
 }
 

@@ -5,7 +5,7 @@ import { Table, Td } from '@/components/ui/table';
 import { bytes } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
 
-/** The variables of a session. It is mounted anew after each script. */
+/** The variables of a session. It is mounted again after each script. */
 export function Variables({ clusterId, shellId }: { clusterId: string; shellId: string }) {
   const t = useT();
   const { data = [] } = useRequest('listShellVariables', { clusterId, shellId }, { retry: 0, staleTime: 0 });
