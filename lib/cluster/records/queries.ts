@@ -1,4 +1,5 @@
 import 'server-only';
+import { environmentOf } from '@/lib/core/cluster-environment';
 import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -27,10 +28,12 @@ type Stored = Prisma.ClusterGetPayload<{ include: typeof include }>;
 function summary(cluster: Omit<Stored, 'hosts' | 'spec'>, hosts: number, spec?: ClusterSpec): ClusterSummary {
   const destroyed = destroyedOf(cluster)?.state;
   const [run] = cluster.runs;
+  const environment = environmentOf(cluster.environment);
   const version = cluster.package ? versionName(cluster.package) : undefined;
   return {
     id: cluster.id,
     name: cluster.name,
+    ...(environment && { environment }),
     deployed: cluster.deployedAt !== null,
     ...(destroyed && { destroyed }),
     hosts,

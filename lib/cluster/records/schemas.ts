@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Environment } from '@/lib/core/cluster-environment';
 import { DisplayName } from '@/lib/core/display-name';
 import { expecting } from '@/lib/core/input/rule';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -57,6 +58,7 @@ export type UpdateDraftInput = z.infer<typeof UpdateDraftInput>;
 export interface ClusterSummary {
   id: string;
   name: string;
+  environment?: Environment;
   deployed: boolean;
   destroyed?: DestroyState;
   hosts: number;

@@ -1,0 +1,25 @@
+'use client';
+
+import { ShieldAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { cx } from '@/components/ui/cx';
+import { type Environment, environmentWords } from '@/lib/core/cluster-environment';
+import { useT } from '@/lib/core/i18n/client';
+
+/** Production is the only filled badge in the console, so that it cannot be taken for a state. */
+export function EnvironmentBadge({ environment }: { environment?: Environment }): ReactNode {
+  const t = useT();
+  if (!environment) return null;
+  const isProduction = environment === 'production';
+  return (
+    <span
+      className={cx(
+        'inline-flex items-center gap-1 rounded border px-1.5 text-sm whitespace-nowrap',
+        isProduction ? 'border-ink bg-ink font-semibold text-ground uppercase' : 'border-line text-muted',
+      )}
+    >
+      {isProduction && <ShieldAlert aria-hidden className="size-3.5 shrink-0" />}
+      {t(environmentWords[environment])}
+    </span>
+  );
+}

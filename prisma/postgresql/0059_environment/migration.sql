@@ -1,0 +1,2 @@
+ALTER TABLE "Cluster" ADD COLUMN "environment" TEXT COLLATE "C";
+ALTER TABLE "ApiToken" ADD COLUMN "runsScripts" BOOLEAN NOT NULL DEFAULT false;
