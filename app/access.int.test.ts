@@ -83,10 +83,11 @@ beforeAll(async () => {
     const { id, cookie } = await addUser({ username: person.name, role: person.deck ?? 'none', clusters });
     Object.assign(person, {
       cookie,
-      token: await addToken(id, higher(person.deck, person.own) ?? 'viewer', null),
+      token: await addToken(id, higher(person.deck, person.own) ?? 'viewer', null, true),
     });
     if (person.deck === 'administrator')
-      for (const each of tokens) each.token = await addToken(id, each.own as RoleName, [permitted.clusterId]);
+      for (const each of tokens)
+        each.token = await addToken(id, each.own as RoleName, [permitted.clusterId], true);
   }
 });
 afterEach(() => {
@@ -154,6 +155,17 @@ test('every page, action and route admits only the roles in its rule, on a permi
           expect.soft(code, what).toBeUndefined();
         else expect.soft(text, what).toContain(`"actsAs":"${expected}"`);
       }
+});
+
+test('a token without the right to run scripts is refused by exactly the routes that run them', async () => {
+  const { id } = await addUser({ username: 'no-scripts', role: 'administrator' });
+  const person = { name: 'no-scripts', token: await addToken(id, 'administrator', null) };
+  probing.on = true;
+  for (const { name, request } of entries.values()) {
+    if (!name.startsWith('API ')) continue;
+    const { code } = await ask(name, person, permitted);
+    expect.soft(code === 'ACCESS-TOKEN-LIMIT', name).toBe(request.runsScripts === true);
+  }
 });
 
 test('the maintenance of a hidden host can be neither seen nor changed', async () => {

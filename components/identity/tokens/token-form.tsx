@@ -22,12 +22,12 @@ export function TokenForm({
 }: TokenChoices & { done: (secret: string) => void }) {
   const t = useT();
   const form = useRequestForm('createToken', {
-    values: { name: '', role: 'viewer', clusterIds: null, days: 90 },
+    values: { name: '', role: 'viewer', clusterIds: null, days: 90, runsScripts: false },
     done: ({ secret }) => done(secret),
     showsOnce: true,
     success: { en: 'Token created.', zh: '已创建令牌。' },
   });
-  const { clusterIds } = form.values;
+  const { clusterIds, role } = form.values;
   return (
     <ActionForm form={form} verb={{ en: 'Create token', zh: '创建令牌' }}>
       <TextField
@@ -43,13 +43,22 @@ export function TokenForm({
       <SelectField
         {...form.field('role')}
         label={{ en: 'Role', zh: '角色' }}
+        onChange={(e) => form.set({ role: e.target.value as RoleName, runsScripts: false })}
         help={{
           en: 'A viewer token can only read. An operator token can also start operations. An administrator token can start operations even during a change freeze.',
           zh: '查看者令牌只读；操作员令牌还可发起操作；管理员令牌还可在冻结期内强制执行。',
         }}
       >
-        <WordOptions words={roleNames} of={roles.filter((role) => hasRole(highestRole, role))} />
+        <WordOptions words={roleNames} of={roles.filter((each) => hasRole(highestRole, each))} />
       </SelectField>
+      {hasRole(role, 'operator') ? (
+        <CheckboxField {...form.box('runsScripts')} label={{ en: 'Can run scripts', zh: '允许执行脚本' }}>
+          {t({
+            en: 'Needed for “deck query”. Scripts can read, change and delete data, as on the Query page.',
+            zh: '“deck query”需要此权限。与“查询”页一样，脚本可以读取、修改和删除数据。',
+          })}
+        </CheckboxField>
+      ) : null}
       <SelectField
         label={{ en: 'Clusters', zh: '集群' }}
         value={clusterIds ? 'selected' : 'all'}

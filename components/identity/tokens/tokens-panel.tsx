@@ -139,7 +139,10 @@ function TokenLine({ row, onRevoke }: { row: TokenRow; onRevoke: () => void }) {
       }
       details={<p>{t({ en: 'Clusters: ', zh: '集群：' }) + clusters}</p>}
     >
-      <Td>{t(roleNames[row.role])}</Td>
+      <Td>
+        {t(roleNames[row.role])}
+        {row.runsScripts ? t({ en: ', can run scripts', zh: '，允许执行脚本' }) : null}
+      </Td>
       <Td>
         <Badge tone={tone}>{t(state)}</Badge>
       </Td>

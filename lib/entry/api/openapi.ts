@@ -80,7 +80,11 @@ function operationOf(route: ApiRoute): object {
     operationId: id,
     tags: [tag],
     summary,
-    description: [description, `Requires the ${role} role${isDeckWide ? ' on all clusters' : ''}.`]
+    description: [
+      description,
+      `Requires the ${role} role${isDeckWide ? ' on all clusters' : ''}.`,
+      route.runsScripts && 'The token must have been created with the right to run scripts.',
+    ]
       .filter(Boolean)
       .join('\n\n'),
     parameters: parametersOf(route),

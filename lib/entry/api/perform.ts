@@ -6,6 +6,7 @@ import { requireUnlocked } from '@/lib/identity/auth/exemption';
 import { authorize, requireAnywhere } from '@/lib/identity/auth/scope';
 import type { SessionUser } from '@/lib/identity/auth/session';
 import { whileSignedIn } from '@/lib/identity/auth/streams';
+import { requireScriptRight } from '@/lib/identity/auth/token-limits';
 import type { Actor } from '@/lib/platform/audit/write';
 import { announce } from '@/lib/platform/db/changes/announce';
 import { requireCluster } from './existing-cluster';
@@ -60,6 +61,7 @@ export async function perform(request: AnyRequest, arrival: Arrival): Promise<Pe
   let isAdmitted = false;
   const admit = async (named: Fields): Promise<void> => {
     actor.role = await authorize(access, request.role, named, request.on);
+    if (request.runsScripts) await requireScriptRight(actor);
     isAdmitted = true;
   };
   const checkLock = async (named: Fields): Promise<void> => {

@@ -60,6 +60,8 @@ interface Route<Path extends string = string> {
   tag: string;
   summary: string;
   description?: string | undefined;
+  /** It runs users' scripts, so a token needs the right that is chosen when it is created. */
+  runsScripts?: true;
   /** It starts a run: it takes an Idempotency-Key and responds with 202. */
   starts?: true;
   /** The operation that it starts, for the audit entry of a refusal. */

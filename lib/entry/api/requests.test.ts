@@ -11,7 +11,8 @@ function lineOf([name, request]) {
   const { method, exempt, path, also } = request;
   const routes = [path, also?.path].filter(Boolean).map((each) => `${method} ${each}`);
   const lock = method === 'GET' ? 'reads' : (exempt ?? 'locked');
-  return [name, ruleOf(request), lock, routes.join(', ') || 'no tokens'].join(' | ');
+  const rule = ruleOf(request) + (request.runsScripts ? ', runs scripts' : '');
+  return [name, rule, lock, routes.join(', ') || 'no tokens'].join(' | ');
 }
 
 test('a recorded request keeps its role, its exemption and its routes for tokens', () => {

@@ -1,6 +1,7 @@
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 
 interface UserChange {
   role?: string | undefined;
@@ -46,4 +47,17 @@ export function requireWithinToken(
       en: 'An API token cannot appoint or enable an administrator of all clusters.',
       zh: 'API 令牌不能任命或启用所有集群的管理员。',
     });
+}
+
+/** Throws ACCESS-TOKEN-LIMIT for a token that was created without the right to run scripts. */
+export async function requireScriptRight({ token }: Actor): Promise<void> {
+  if (!token || (await db().apiToken.count({ where: { id: token.id, runsScripts: true } })) > 0) return;
+  throw new AppError('ACCESS-TOKEN-LIMIT', {
+    en: `The API token ${token.name} was created without the right to run scripts.`,
+    zh: `API 令牌 ${token.name} 创建时未授予执行脚本的权限。`,
+    remedy: {
+      en: 'Create a new token under My account → API tokens, with the operator or administrator role, and select “Can run scripts”. An existing token cannot get this right.',
+      zh: '请在“我的账户 → API 令牌”页新建令牌，选择操作员或管理员角色，并勾选“允许执行脚本”。已有令牌无法追加该权限。',
+    },
+  });
 }

@@ -8,6 +8,7 @@ export const CreateTokenInput = z.object({
   /** Null: every cluster that the owner can access, now or later. */
   clusterIds: z.array(z.string().max(100)).max(1000).nullable(),
   days: z.number().int().min(1).max(365),
+  runsScripts: z.boolean().optional(),
 });
 export type CreateTokenInput = z.infer<typeof CreateTokenInput>;
 
@@ -19,6 +20,7 @@ export interface TokenRow {
   name: string;
   owner: string;
   role: RoleName;
+  runsScripts: boolean;
   /** Names of the clusters that it is limited to. */
   clusters: string[] | null;
   state: TokenState;

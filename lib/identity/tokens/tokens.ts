@@ -24,7 +24,7 @@ async function ownerOf({ userId, token }: Actor): Promise<{ ownerId: string; acc
   throw new AppError('AUTH-REQUIRED', { en: 'Sign in to continue.', zh: '请先登录。' });
 }
 
-function checkRequest({ name, role, clusterIds }: CreateTokenInput, access: Access): void {
+function checkRequest({ name, role, clusterIds, runsScripts }: CreateTokenInput, access: Access): void {
   if (!NAME.test(name))
     throw new AppError('TOKEN-NAME', {
       en: 'A token name can only contain letters, digits, spaces, dots, dashes and underscores. Start it with a letter or digit.',
@@ -35,6 +35,13 @@ function checkRequest({ name, role, clusterIds }: CreateTokenInput, access: Acce
       en: 'Select at least one cluster.',
       zh: '请至少选择一个集群。',
     });
+  if (runsScripts && !hasRole(role, 'operator')) {
+    const text = {
+      en: 'A viewer token cannot run scripts. Choose the operator or administrator role.',
+      zh: '查看者令牌不能执行脚本。请选择操作员或管理员角色。',
+    };
+    throw new AppError('INVALID', { ...text, fields: { role: text } });
+  }
   if (!hasRole(highestRole(access), role)) throw roleTooLow(role, highestRole(access));
   for (const id of clusterIds ?? []) requireOn(access, role, id);
 }
@@ -56,7 +63,7 @@ export async function insertToken(
   { ownerId, access }: { ownerId: string; access: Access },
   actor: Actor,
 ): Promise<{ id: string; secret: string }> {
-  const { name, role, clusterIds } = input;
+  const { name, role, clusterIds, runsScripts = false } = input;
   checkRequest(input, access);
   // 256 random bits make an unsalted hash safe. The prefix lets secret scanners recognise a token.
   const secret = `deck_${randomBytes(32).toString('base64url')}`;
@@ -73,13 +80,21 @@ export async function insertToken(
     ),
   );
   const { id } = await tx.apiToken.create({
-    data: { name, role, ownerId, expiresAt, hash: sha256(secret), ...(clusterIds && { clusterIds }) },
+    data: {
+      name,
+      role,
+      runsScripts,
+      ownerId,
+      expiresAt,
+      hash: sha256(secret),
+      ...(clusterIds && { clusterIds }),
+    },
   });
   const limits = clusterIds && { cluster: clusters.map((cluster) => cluster.name) };
   await writeAudit(tx, actor, {
     action: 'api-token.create',
     ...about('api-token', id, name),
-    details: { role, ...limits, expiration: expiresAt.toISOString() },
+    details: { role, ...(runsScripts && { runsScripts }), ...limits, expiration: expiresAt.toISOString() },
   });
   return { id, secret };
 }
@@ -134,6 +149,7 @@ export async function tokenSettings(
       name: token.name,
       owner: token.tokenOwner.name,
       role: token.role as RoleName,
+      runsScripts: token.runsScripts,
       clusters: ids && clusters.filter(({ id }) => ids.includes(id)).map(({ name }) => name),
       state: stateOf(token, isHeld('token', token.id)),
       expiresAt: token.expiresAt.toISOString(),

@@ -85,6 +85,7 @@ const words: Record<string, Text> = {
   everyHours: { en: 'Every (h)', zh: '间隔（小时）' },
   evidence: { en: 'Evidence', zh: '依据' },
   exceptions: { en: 'Exceptions', zh: '例外日期' },
+  runsScripts: { en: 'Can run scripts', zh: '允许执行脚本' },
   expiration: { en: 'Expires', zh: '到期日' },
   findings: { en: 'Findings', zh: '检查结果数' },
   fingerprint: { en: 'Fingerprint', zh: '指纹' },

@@ -74,7 +74,7 @@ export const otherModels: OtherModels = {
   ApiToken: {
     ...carried('revokedAt'),
     ...plain('id', 'name', 'hash', 'role', 'clusterIds', 'ownerId', 'createdAt', 'expiresAt'),
-    ...plain('lastUsedAt'),
+    ...plain('lastUsedAt', 'runsScripts'),
   },
   ChangePolicy: { ...carried('rules', 'unlockedUntil'), ...plain('clusterId') },
   ChangeRequest: {

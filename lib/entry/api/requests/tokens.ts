@@ -30,12 +30,13 @@ export const tokens = {
       clusters: z
         .record(z.string(), z.enum(roles))
         .describe('The roles that the token has on individual clusters, keyed by cluster id.'),
+      runsScripts: z.boolean().describe('The token was created with the right to run scripts.'),
     }),
     async run(_, { token, access }) {
       if (!token) throw notVisible();
-      const { expiresAt, tokenOwner } = await db().apiToken.findUniqueOrThrow({
+      const { expiresAt, runsScripts, tokenOwner } = await db().apiToken.findUniqueOrThrow({
         where: { id: token.id },
-        select: { expiresAt: true, tokenOwner: { select: { name: true } } },
+        select: { expiresAt: true, runsScripts: true, tokenOwner: { select: { name: true } } },
       });
       return {
         name: token.name,
@@ -43,6 +44,7 @@ export const tokens = {
         expiresAt: expiresAt.toISOString(),
         role: access.deck ?? null,
         clusters: access.clusters,
+        runsScripts,
       };
     },
   }),
