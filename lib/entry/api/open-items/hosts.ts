@@ -9,11 +9,12 @@ import { newestFirst } from '@/lib/runs/order';
 import { kindsWith } from '@/lib/runs/policy';
 import { refusalsOf } from '@/lib/state/allowed';
 import { type BackupWait, waitingBackups } from '@/lib/table-backups/policies/waiting';
-import { type Found, requestFor, runWay, type Source } from './item';
+import { type Found, leftById, leftByKind, requestFor, runWay, type Source } from './item';
 
 const maintenance: Source = async ({ id, state }) =>
   (await hostsInMaintenance(id)).map(({ name, address: host }) => ({
     kind: 'maintenance',
+    isLeftBy: leftByKind('maintenance-enter'),
     message: { en: `${name} is in maintenance.`, zh: `${name} 正在维护。` },
     commands:
       refusalsOf(state, requestFor('maintenance-leave', { host })).length > 0
@@ -32,21 +33,25 @@ const movedDirectories: Source = async (cluster) => {
   ];
   const moved = named(true);
   const copied = named(false);
-  // Each command deletes one move's copy.
+  const isOneEnough = moves.length > 1 && copied.length === 0;
+  // Otherwise each command deletes one move's copy, so that none discards a move in progress.
   const item = (message: Text, label: Text, switched: boolean): Found => ({
     kind: 'moved-directories',
     message,
-    commands: moves
-      .filter(({ mayHaveSwitched }) => mayHaveSwitched === switched)
-      .flatMap((open) => {
-        const { id: moveId, node, parameter } = open.move;
-        const what = `${node.alias}.${parameter}`;
-        return runWay(
-          { en: `${label.en} (${what})`, zh: `${label.zh}（${what}）` },
-          cluster,
-          requestFor('move-directory-finalize', { alias: node.alias, move: moveId }),
-        );
-      }),
+    isLeftBy: leftByKind('move-directory'),
+    commands: isOneEnough
+      ? runWay(label, cluster, requestFor('move-directory-finalize'))
+      : moves
+          .filter(({ mayHaveSwitched }) => mayHaveSwitched === switched)
+          .flatMap((open) => {
+            const { id: moveId, node, parameter } = open.move;
+            const what = `${node.alias}.${parameter}`;
+            return runWay(
+              { en: `${label.en} (${what})`, zh: `${label.zh}（${what}）` },
+              cluster,
+              requestFor('move-directory-finalize', { alias: node.alias, move: moveId }),
+            );
+          }),
   });
   const old = {
     en: `These moves are not finalized, so two copies take up space: ${moved.join(', ')}.`,
@@ -97,7 +102,7 @@ const savedFiles: Source = async ({ id: clusterId }) => {
     en: `The log of run ${last.id} lists any files that it set aside. Delete them on the hosts once you have checked the tables.`,
     zh: `任务 ${last.id} 的日志列出了它另存的文件（如有）。确认库表无误后，请在主机上删除。`,
   };
-  return [{ kind: 'saved-files', message, commands: [] }];
+  return [{ kind: 'saved-files', message, commands: [], isLeftBy: leftById(last.id) }];
 };
 
 export const hostSources: Source[] = [maintenance, movedDirectories, savedFiles, delayedBackups];
@@ -125,5 +130,12 @@ export const remains: Source = async (cluster) => {
             requestFor('destroy-finalize'),
           ),
         ];
-  return [{ kind: 'destroyed', message, commands: [...onward, ...back] }];
+  return [
+    {
+      kind: 'destroyed',
+      message,
+      commands: [...onward, ...back],
+      isLeftBy: leftByKind('destroy', 'destroy-revert', 'destroy-finalize'),
+    },
+  ];
 };

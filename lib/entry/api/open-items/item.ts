@@ -4,6 +4,7 @@ import { joinTexts, type Text } from '@/lib/core/text';
 import type { Kind } from '@/lib/registry/kinds';
 import { refusalsOf } from '@/lib/state/allowed';
 import type { StepAction } from '@/lib/state/answers';
+import { leaderRefusals } from '@/lib/state/refusals/faults';
 import type { ClusterState, OperationRequest } from '@/lib/state/types';
 import { Text as TextSchema } from '../schemas';
 import { commandOf } from '../step-command';
@@ -21,7 +22,27 @@ export interface Way {
   /** What it starts or resumes, which a freeze may forbid. */
   step?: StepAction;
 }
-export type Found = Pick<OpenItem, 'kind' | 'message'> & { commands: Way[] };
+
+/** A run, or a change request that has not become one. */
+export interface Cause {
+  id: string;
+  kind?: string;
+}
+
+export interface Found extends Pick<OpenItem, 'kind' | 'message'> {
+  commands: Way[];
+  isLeftBy?: (cause: Cause) => boolean;
+}
+
+export const leftById =
+  (id: string): Found['isLeftBy'] =>
+  (cause) =>
+    cause.id === id;
+
+export const leftByKind =
+  (...kinds: Kind[]): Found['isLeftBy'] =>
+  (cause) =>
+    kinds.some((kind) => kind === cause.kind);
 
 export interface ClusterWithState {
   id: string;
@@ -29,7 +50,7 @@ export interface ClusterWithState {
   state: ClusterState;
 }
 
-/** Lists one kind of unfinished work. Every command asks, so it contacts no host. */
+/** Lists one kind of unfinished work. It contacts no host. */
 export type Source = (cluster: ClusterWithState) => Promise<Found[]>;
 
 export const stepWay = (label: Text, cluster: string, step: StepAction): Way[] => {
@@ -37,10 +58,14 @@ export const stepWay = (label: Text, cluster: string, step: StepAction): Way[] =
   return command ? [{ label, command, step }] : [];
 };
 
+/** These give up the way back, so only a cluster that works is advised to run them. */
+const FINAL = ['upgrade-finalize', 'move-finalize', 'move-directory-finalize'];
+
 /** Returns the command for an operation, or nothing while Deck would refuse it. */
 export function runWay(label: Text, { name, state }: ClusterWithState, request: OperationRequest): Way[] {
-  if (refusalsOf(state, request).length > 0) return [];
   const { operation, input } = request;
+  if ([...refusalsOf(state, request), ...leaderRefusals(state, FINAL.includes(operation))].length > 0)
+    return [];
   const warned =
     operation === 'upgrade-rollback'
       ? { en: `${label.en} (stops the whole cluster)`, zh: `${label.zh}（会停止整个集群）` }

@@ -14,7 +14,15 @@ import { getRunView } from '@/lib/runs/queries';
 import { supersededBy } from '@/lib/runs/superseded';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { Caller } from '../request';
-import { type ClusterWithState, type Found, runWay, type Source, stepWay } from './item';
+import {
+  type Cause,
+  type ClusterWithState,
+  type Found,
+  leftById,
+  runWay,
+  type Source,
+  stepWay,
+} from './item';
 
 const RECENT_RUNS = 500;
 
@@ -86,12 +94,22 @@ export const runs: Source = async (cluster) => {
     const plain = { en: `The run “${title.en}” ${en}.`, zh: `任务“${title.zh}”${zh}。` };
     const message = (await isHeld('resume', run.id)) ? joinTexts(plain, ON_HOLD) : plain;
     const wait = { label: { en: 'Wait for it', zh: '等待完成' }, command: deckCommand.run('wait', run.id) };
-    found.push(
-      isActive ? { kind: 'run', message, commands: [wait] } : await stoppedItem(cluster, run.id, message),
-    );
+    const item = isActive
+      ? { kind: 'run', message, commands: [wait] }
+      : await stoppedItem(cluster, run.id, message);
+    found.push({ ...item, isLeftBy: leftById(run.id) });
   }
   return found;
 };
+
+/** Returns the cluster's runs with these ids. Any other id is taken for a change request's. */
+export async function causesOf(clusterId: string, ids: string[]): Promise<Cause[]> {
+  const known = await db().run.findMany({
+    where: { clusterId, id: { in: ids } },
+    select: { id: true, kind: true },
+  });
+  return ids.map((id) => known.find((run) => run.id === id) ?? { id });
+}
 
 /** Open change requests, with the commands that this user may run. */
 export async function requests({ id: clusterId, name }: ClusterWithState, actor: Caller): Promise<Found[]> {
@@ -117,11 +135,13 @@ export async function requests({ id: clusterId, name }: ClusterWithState, actor:
     ];
     const at = startAt?.toISOString();
     const hold = holds[index];
+    const isLeftBy = leftById(id);
     return state === 'pending'
       ? {
           kind: 'request',
           message: { en: `“${en}” is waiting for approval.`, zh: `“${zh}”正在等待审批。` },
           commands,
+          isLeftBy,
         }
       : {
           kind: 'request',
@@ -129,6 +149,7 @@ export async function requests({ id: clusterId, name }: ClusterWithState, actor:
             ? joinTexts({ en: `“${en}” is scheduled for ${at}.`, zh: `“${zh}”定于 ${at} 开始。` }, hold)
             : { en: `“${en}” will start at ${at}.`, zh: `“${zh}”将于 ${at} 开始。` },
           commands,
+          isLeftBy,
         };
   });
 }

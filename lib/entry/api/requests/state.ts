@@ -13,7 +13,7 @@ import { requireDeployed } from '../existing-cluster';
 import { changeSources } from '../open-items/changes';
 import { hostSources, remains } from '../open-items/hosts';
 import { OpenItem, published, type Source } from '../open-items/item';
-import { requests, runs } from '../open-items/runs';
+import { causesOf, requests, runs } from '../open-items/runs';
 import { request } from '../request';
 import { EpochMs } from '../schemas';
 
@@ -69,9 +69,16 @@ export const clusterState = {
     summary: 'Get the unfinished work of clusters, with the commands that close it',
     role: 'viewer',
     on: 'any',
-    input: z.object({ clusterId: z.string().max(100).optional() }),
+    input: z.object({
+      clusterId: z.string().max(100).optional(),
+      leftBy: z
+        .string()
+        .max(2000)
+        .optional()
+        .describe('Only what these runs or change requests left open: ids, separated by commas.'),
+    }),
     output: z.object({ open: z.array(OpenItem) }),
-    async run({ clusterId }, actor) {
+    async run({ clusterId, leftBy }, actor) {
       const clusters = await db().cluster.findMany({
         where: { id: wantedClusters(actor.access, clusterId) },
         select: { id: true, name: true, deployedAt: true },
@@ -87,7 +94,10 @@ export const clusterState = {
         const state = await withFailedHosts(await observedState(cluster.id));
         const subject = { ...cluster, state };
         const found = await Promise.all(sources.map((source) => source(subject)));
-        for (const item of found.flat()) open.push(await published(subject, item));
+        const causes = leftBy === undefined ? undefined : await causesOf(cluster.id, leftBy.split(','));
+        for (const item of found.flat())
+          if (!causes || causes.some((cause) => item.isLeftBy?.(cause)))
+            open.push(await published(subject, item));
       }
       return { open };
     },

@@ -11,6 +11,8 @@ export interface Context {
   args?: string[];
   /** Lines with findings that the command has printed. A review does not repeat them as notes. */
   printed?: string[];
+  /** The ids of the runs and change requests that the command started or followed. */
+  started?: Set<string>;
   /** Called when a run that the command followed has a warning. */
   onWarning?: () => void;
 }

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RequestSummary, Started } from '@/lib/change-control/schemas';
 import { stateNames } from '@/lib/change-control/state-names';
+import { NEW_ADDRESSES } from '@/lib/core/clients/words';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { formatProgress, timeLeft } from '@/lib/core/format/progress';
 import type { Text } from '@/lib/core/text';
@@ -86,6 +87,11 @@ export function droppedLines({ dropped, clusterName }: Run): Text[] {
   return [dropped.text, ...exact, ...older];
 }
 
+export function connectHint({ clusterName }: Run): Text {
+  const command = deckCommand.onCluster('connect', clusterName);
+  return { en: `${NEW_ADDRESSES.en} To see them: ${command}`, zh: `${NEW_ADDRESSES.zh}如需查看：${command}` };
+}
+
 /** Returns the function that prints how far the long steps have come, at intervals. */
 function progressPrinter({ out }: Context): (run: Run) => void {
   const due = new Map<string, number>();
@@ -122,6 +128,7 @@ export async function followRun(
   printer = finishedSteps,
 ): Promise<Outcome> {
   const { out } = context;
+  context.started?.add(id);
   const printSteps = printer(context);
   const news = waitNews();
   const printProgress = progressPrinter(context);
@@ -147,6 +154,7 @@ export async function followRun(
   out.line({ en: `Run ${id} ${en}.`, zh: `任务 ${id} ${zh}。` });
   if (run.changes) out.line(run.changes);
   for (const line of droppedLines(run)) out.line(line);
+  if (run.addressesChanged) out.line(connectHint(run));
   if (run.canResume) out.line(resumeHint(run));
   if (run.active || run.status === 'paused') return { run, exitCode: EXIT.unfinished };
   return { run, exitCode: run.status === 'succeeded' ? EXIT.ok : EXIT.problem };
@@ -181,6 +189,7 @@ export async function followStart(
   let runId = started.state === 'started' ? started.runId : '';
   if (started.state === 'waiting') {
     const path = `/clusters/${clusterId}/requests/${started.requestId}`;
+    context.started?.add(started.requestId);
     let shown = '';
     const isOver = (now: RequestSummary): boolean => {
       if (flags.wait && isOpen(now) && shown !== now.state) out.progress(describe(now));
@@ -200,6 +209,7 @@ export async function followStart(
     }
     runId = request.runId;
   }
+  context.started?.add(runId);
   const report = async (): Promise<Outcome> => {
     out.progress({ en: `Run ${runId} has started.`, zh: `任务 ${runId} 已开始。` });
     if (follow) return followRun(runId, context, deadline, printer);

@@ -56,15 +56,16 @@ export async function runClient(words: string[], given: Flags, locale: Locale): 
     note: flags.note,
     notify: (notice) => out.progress(notice),
   });
-  const context = { api, out, flags, args, onWarning };
+  const context = { api, out, flags, args, onWarning, started: new Set<string>() };
   const code = await (await command.load())(argument, context).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error;
     out.problem(error.shown);
     out.result({ error: error.problem });
     return error.exitCode;
   });
-  const ofAllClusters = name === 'status' && !argument && !flags.cluster;
-  const open = code === EXIT.noAccess ? [] : await reportOpen(context, ofAllClusters);
+  const status = argument || flags.cluster ? 'one' : 'all';
+  const open =
+    code === EXIT.noAccess ? [] : await reportOpen(context, name === 'status' ? status : undefined);
   out.end(open.length > 0 ? { open } : {});
   return code === EXIT.ok ? success : code;
 }

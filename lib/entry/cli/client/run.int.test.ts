@@ -125,7 +125,7 @@ test('ha=true alone reaches the operation with its controllers', async () => {
   });
 });
 
-test('an open upgrade, a pending restart and maintenance end every command, and stay out of piped output', async () => {
+test('an open upgrade, a pending restart and maintenance end only the status, and stay out of piped output', async () => {
   const { clusterId, hostId } = await storeTarget('futures', 203);
   expect(await received('upgrade-finalize', 'futures')).toContain('UPGRADE-NONE-OPEN');
   const versions = { fromVersion: '3.00.2', toVersion: '3.00.3', toPackageId: 'p', state: 'verify-needed' };
@@ -142,6 +142,7 @@ test('an open upgrade, a pending restart and maintenance end every command, and 
   expect(status.stderr).toContain('deck run upgrade-finalize --cluster futures --interactive --wait');
   // Both would start nodes on the host in maintenance.
   expect(status.stderr).not.toMatch(/deck (restart|rollback) futures/);
+  expect((await deck('run upgrade-finalize --cluster futures')).stderr).not.toContain('Still open');
   expect(JSON.parse((await deck('run upgrade-finalize --cluster futures --json')).stdout)).toMatchObject({
     error: { code: 'INVALID' },
     open: [{ kind: 'run' }, { kind: 'upgrade' }, { kind: 'restart' }, { kind: 'maintenance' }],
@@ -157,6 +158,8 @@ test('the printed commands resume a failed run, and withdraw or approve a reques
   expect((await deck(`runs cancel ${runId}`)).stderr).toContain(`deck runs abandon ${runId}`);
   const closed = { code: 0, stderr: expect.not.stringContaining('Still open') };
   const resume = commandAfter('Resume', failed);
+  expect((await deck(`runs wait ${runId}`)).stderr).toContain('Still open');
+  expect((await deck(`${restart} --dry-run`)).stderr).not.toContain('Still open');
   await expect(deck(resume)).rejects.toThrow(/needs a terminal.*\nTo confirm, add: --yes$/);
   expect(await deck(`${resume} --yes`)).toMatchObject(closed);
 

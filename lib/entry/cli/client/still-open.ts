@@ -14,11 +14,7 @@ export async function readOpen(path: string, { api, out }: Context): Promise<Ope
   }
 }
 
-/** Prints the unfinished work of the command's clusters to standard error, and returns it. Never fails the command. */
-export async function reportOpen(context: Context, ofAllClusters: boolean): Promise<OpenItem[]> {
-  const { api, out } = context;
-  const queries = ofAllClusters ? [''] : [...api.touched].map((id) => `?clusterId=${id}`);
-  const open = (await Promise.all(queries.map((query) => readOpen(`/open-items${query}`, context)))).flat();
+function printOpen(open: OpenItem[], { out }: Context): void {
   for (const [at, { cluster, message, commands }] of open.entries()) {
     if (cluster !== open[at - 1]?.cluster)
       out.progress({ en: `Still open on ${cluster}:`, zh: `${cluster} 尚未完成的事项：` });
@@ -28,5 +24,22 @@ export async function reportOpen(context: Context, ofAllClusters: boolean): Prom
       out.progress({ en: `    ${label.en}: ${line}`, zh: `    ${label.zh}：${line}` });
     }
   }
-  return open;
+}
+
+/**
+ * Prints unfinished work to standard error: all of it for `deck status`, and otherwise what the command's own runs left.
+ * Returns all of it for --json. Never fails the command.
+ */
+export async function reportOpen(context: Context, status?: 'one' | 'all'): Promise<OpenItem[]> {
+  const { api, flags, started } = context;
+  const queries = status === 'all' ? [''] : [...api.touched].map((id) => `?clusterId=${id}`);
+  const read = async (filter = ''): Promise<OpenItem[]> =>
+    (await Promise.all(queries.map((query) => readOpen(`/open-items${query}${filter}`, context)))).flat();
+  if (status) {
+    const open = await read();
+    printOpen(open, context);
+    return open;
+  }
+  if (started?.size) printOpen(await read(`&leftBy=${encodeURIComponent([...started].join(','))}`), context);
+  return flags.json ? read() : [];
 }
