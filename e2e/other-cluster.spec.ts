@@ -194,6 +194,7 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
       ['logInToQuery', { user: 'eve', password: 'Pw-123456' }],
       ['logOutOfQuery'],
       ['setQueryAccounts', { on: false }],
+      ['setEnvironment', { environment: null }],
       ['updateBackupSchedule'],
       operation('start', 'verify-backup', { ...noBackup, how: 'hashes' }),
       operation('start', 'delete-backup', noBackup),

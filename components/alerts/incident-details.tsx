@@ -1,6 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -101,6 +102,7 @@ export function IncidentDetails({
             {cluster.name}
           </Link>
         ) : null}
+        <EnvironmentBadge environment={cluster?.environment} />
         {lead ? <Origin alert={lead} /> : null}
       </p>
       <details>

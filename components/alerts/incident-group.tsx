@@ -3,6 +3,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 import { IncidentTable } from './incident-table';
 import { useRules } from './rule-texts';
@@ -17,7 +18,7 @@ export function IncidentGroup({ incidents, ...table }: ComponentProps<typeof Inc
       label: t({ en: 'Search incidents', zh: '搜索事件' }),
       textOf: ({ title, cluster, alerts }) =>
         [title, ...alerts.flatMap(({ rule, message }) => [rules[rule].name, message])].map(t).join(' ') +
-        ` ${cluster?.name ?? ''}`,
+        ` ${t(withEnvironment(cluster?.name ?? '', cluster?.environment))}`,
     },
   });
   return (

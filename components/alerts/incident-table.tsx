@@ -2,6 +2,7 @@
 
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
 import { DayAndTime } from '@/components/ui/day-and-time';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { Table, Td } from '@/components/ui/table';
@@ -37,7 +38,11 @@ function Headline({ incident: { title, cluster, alerts, silenced } }: { incident
   const count = alerts.length > 1 && t({ en: `${alerts.length} alerts`, zh: `${alerts.length} 条告警` });
   return (
     <>
-      {cluster ? <span className="text-muted">{cluster.name} · </span> : null}
+      {cluster ? (
+        <span className="text-muted">
+          {cluster.name} <EnvironmentBadge environment={cluster.environment} /> ·{' '}
+        </span>
+      ) : null}
       {t(title)}
       {count ? <span className="text-muted"> · {count}</span> : null}
       {silenced ? <span className="text-muted"> · {t({ en: 'silenced', zh: '已静默' })}</span> : null}

@@ -1,6 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useShortList } from '@/components/ui/short-list';
@@ -65,7 +66,11 @@ export function RequestsTable({
             <Td>
               <Time at={request.createdAt} />
             </Td>
-            {withCluster ? <Td>{request.clusterName}</Td> : null}
+            {withCluster ? (
+              <Td>
+                {request.clusterName} <EnvironmentBadge environment={request.environment} />
+              </Td>
+            ) : null}
           </tr>
         ))}
       </Table>

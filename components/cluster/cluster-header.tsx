@@ -9,6 +9,7 @@ import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/u
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
+import type { Environment } from '@/lib/core/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { HealthSummary } from '@/lib/health/types';
@@ -18,11 +19,13 @@ import { countsAsRunning, liveState } from '@/lib/monitoring/status/live-state';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { type Condition, conditionOf, showsQuorum } from '@/lib/state/condition';
 import { QuorumBadge } from './badges';
+import { EnvironmentBadge } from './environment-badge';
 import { Fact } from './fact';
 
 interface Props {
   clusterId: string;
   name: string;
+  environment?: Environment | undefined;
   verdict: HealthSummary | undefined;
   /** Buttons for the whole cluster. */
   actions?: ReactNode;
@@ -98,7 +101,7 @@ function NodeCount({ clusterId, live, planned }: { clusterId: string; live: Live
 }
 
 /** Name and state of a cluster on every one of its pages. It wraps only where a warning would be cut off. */
-export function ClusterHeader({ clusterId, name, verdict, actions }: Props) {
+export function ClusterHeader({ clusterId, name, environment, verdict, actions }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const status = useLiveCluster(clusterId);
@@ -113,6 +116,7 @@ export function ClusterHeader({ clusterId, name, verdict, actions }: Props) {
       <h1 title={name} className="max-w-full truncate font-semibold text-xl md:max-w-72">
         {name}
       </h1>
+      <EnvironmentBadge environment={environment} />
       <HealthBadge clusterId={clusterId} initial={verdict} inRun={planned} />
       {live ? <NodeCount clusterId={clusterId} live={live} planned={planned} /> : null}
       {status && live && hasFacts ? (

@@ -1,6 +1,6 @@
 'use client';
 
-import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { createContext, type ReactNode, useContext, useEffect, useId, useRef, useState } from 'react';
 import { useT } from '@/lib/core/i18n/client';
 import { Button } from './button';
 import { CloseButton } from './close-button';
@@ -15,6 +15,13 @@ interface Props {
   wide?: boolean;
   /** It shows something that Deck cannot show again, so Escape and the close button ask first. */
   showsOnce?: boolean;
+}
+
+const Mark = createContext<ReactNode>(null);
+
+/** The dialogs inside show `mark` beside their title, because they cover the page that says what they act on. */
+export function MarkedDialogs({ mark, children }: { mark: ReactNode; children: ReactNode }): ReactNode {
+  return <Mark value={mark}>{children}</Mark>;
 }
 
 function CloseQuestion({ onClose }: Pick<Props, 'onClose'>) {
@@ -43,6 +50,7 @@ export function Dialog({ open, onClose, title, children, wide, showsOnce }: Prop
   const ref = useRef<HTMLDialogElement>(null);
   const opener = useRef<Element>(null);
   const titleId = useId();
+  const mark = useContext(Mark);
   const [isAsking, setAsking] = useState(false);
   if (isAsking && !showsOnce) setAsking(false);
   const dismiss = () => {
@@ -86,6 +94,7 @@ export function Dialog({ open, onClose, title, children, wide, showsOnce }: Prop
           <header className="sticky top-0 z-10 flex items-center justify-between border-line border-b bg-panel px-4 py-2">
             <h2 id={titleId} className="font-semibold">
               {title}
+              {mark ? <> {mark}</> : null}
             </h2>
             <CloseButton onClose={dismiss} />
           </header>

@@ -1,4 +1,5 @@
 import 'server-only';
+import { namedCluster } from '@/lib/core/cluster-environment';
 import { singleLine } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
 import { announce } from '@/lib/platform/announcements/announce';
@@ -28,7 +29,8 @@ export async function recordEvent(
   actor: Actor,
   { clusterId, requestId, ...event }: Event,
 ): Promise<void> {
-  const { name } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
+  const select = { id: true, name: true, environment: true };
+  const cluster = namedCluster(await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select }));
   // Through JSON, so that times read the same in the message as in the audit log.
   const details = JSON.parse(
     JSON.stringify({
@@ -38,7 +40,7 @@ export async function recordEvent(
       requestId,
     }),
   );
-  const entry = { ...event, ...about('cluster', clusterId, name), details };
+  const entry = { ...event, ...about('cluster', clusterId, cluster.name), details };
   await writeAudit(tx, actor, entry);
   const lines = (locale: Locale, colon: string) =>
     auditPairs({ ...entry, details: { user: actor.userName, ...details } }, locale)
@@ -50,7 +52,7 @@ export async function recordEvent(
     title: { en: auditSentence(entry, 'en'), zh: auditSentence(entry, 'zh') },
     message: { en: lines('en', ': '), zh: lines('zh', '：') },
     severity: severityOf(event.action),
-    cluster: { id: clusterId, name },
+    cluster,
     path: requestId ? requestPath(requestId) : otherPath,
   });
 }

@@ -1,4 +1,5 @@
 import 'server-only';
+import { environmentOf } from '@/lib/core/cluster-environment';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { hasRole, type RoleName } from '@/lib/core/roles';
 import { db } from '@/lib/platform/db/client';
@@ -6,9 +7,11 @@ import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import type { RequestRef, RequestState, RequestSummary, RequestView } from './schemas';
 import { openStates, partiesOf, reviewedOf } from './store';
 
-const include = { cluster: { select: { name: true } } } as const;
+const include = { cluster: { select: { name: true, environment: true } } } as const;
 
-type Row = Omit<ChangeRequest, 'reviewed' | 'payloadSealed'> & { cluster: { name: string } };
+type Row = Omit<ChangeRequest, 'reviewed' | 'payloadSealed'> & {
+  cluster: { name: string; environment: string | null };
+};
 
 function summaryOf(row: Row): RequestSummary {
   const { id, clusterId, operation, note, closedBy, comment, runId } = row;
@@ -17,6 +20,7 @@ function summaryOf(row: Row): RequestSummary {
     id,
     clusterId,
     clusterName: row.cluster.name,
+    environment: environmentOf(row.cluster.environment),
     operation,
     title: row.title as RequestSummary['title'],
     state: row.state as RequestState,

@@ -1,10 +1,13 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { finding } from '@/lib/core/make-finding';
+import { db } from '@/lib/platform/db/client';
 import { operations } from '@/lib/registry/kinds';
 import { withStubbedRestart } from '@/lib/testing/change-control';
+import { getRequest } from './queries';
 import { reviewNow } from './review-now';
 import type { RequestRef } from './schemas';
+import { reviewOperation } from './start';
 
 const { scene, request, setRules, stateOf } = withStubbedRestart();
 
@@ -56,4 +59,14 @@ test('a cluster that cannot be examined has no current review', async () => {
   vi.spyOn(operations.restart, 'gatherFacts').mockRejectedValue(new Error('down'));
   const { review, obstacle } = await now();
   expect([review, Boolean(obstacle)]).toEqual([undefined, true]);
+});
+
+test('a new environment is shown in the request and the review, and outdates neither', async () => {
+  const { clusterId } = which;
+  const review = () => reviewOperation({ kind: 'restart', input: { clusterId } }, scene.olga);
+  const before = await review();
+  await db().cluster.update({ where: { id: clusterId }, data: { environment: 'production' } });
+  expect(await review()).toEqual({ ...before, environment: 'production' });
+  expect(await getRequest(which, 'viewer')).toMatchObject({ environment: 'production', state: 'pending' });
+  expect(await now()).toMatchObject({ changed: [], obstacle: undefined });
 });

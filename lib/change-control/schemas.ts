@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import { ENVIRONMENTS } from '@/lib/core/cluster-environment';
 import type { Difference } from '@/lib/core/differences';
 import type { Finding } from '@/lib/core/finding';
 import { Moment } from '@/lib/core/input/dates';
@@ -101,6 +102,7 @@ export const RequestSummary = z.object({
   id: z.string(),
   clusterId: z.string(),
   clusterName: z.string(),
+  environment: z.enum(ENVIRONMENTS).optional().describe('The cluster’s environment now, if it is set.'),
   operation: z
     .string()
     .describe(

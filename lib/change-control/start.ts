@@ -1,5 +1,7 @@
 import 'server-only';
+import { readEnvironment } from '@/lib/cluster/records/environment';
 import { forRole } from '@/lib/core/cannot-tell-findings';
+import type { Environment } from '@/lib/core/cluster-environment';
 import { isCovered } from '@/lib/core/consent';
 import { isAppError } from '@/lib/core/errors';
 import { forbids, isQuestion } from '@/lib/core/finding';
@@ -26,6 +28,8 @@ type Also = (tx: Tx, started: Started) => Promise<void>;
 
 export type ControlledReview = Review<unknown> & {
   title: Text;
+  /** Only shown: no token, basis or stored request depends on it. */
+  environment?: Environment | undefined;
   control: Control;
   basis?: string;
   /** The cluster's id, if the user may waive its checks. */
@@ -49,6 +53,7 @@ export async function reviewSubject(
     ...review,
     findings: [...forRole(review.findings, actor.role), ...more],
     title: plan.title,
+    environment: await readEnvironment(subject.clusterId),
     basis: subject.basis,
     control,
     ...(actor.role === 'administrator' && { waivesOn: subject.clusterId }),

@@ -4,6 +4,7 @@ import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import { intlZone, typedForm } from '@/lib/core/format/offset-zone';
 import { formatTime } from '@/lib/core/format/units';
 import { type Locale, pick, type Text } from '@/lib/core/text';
@@ -74,7 +75,7 @@ export function ReportDocument({
         </Link>
       </nav>
       <h1 className="font-semibold text-2xl">
-        {t(reportTitle)} · {clusterName}
+        {t(reportTitle)} · {t(withEnvironment(clusterName, report.environment))}
       </h1>
       <p className="text-muted">
         DolphinDB Deck · {time(health.at)} ({typedForm(zone)}) ·{' '}

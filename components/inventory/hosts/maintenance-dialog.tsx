@@ -2,6 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
 import { NumberField } from '@/components/form/number-field';
 import { shownError, useCheck } from '@/components/form/use-request';
 import { useRequestForm } from '@/components/form/use-request-form';
@@ -63,7 +64,10 @@ function Reviews({ clusters, ticks, onWaived }: Parts): ReactNode {
   const t = useT();
   return clusters.map(({ clusterId, name, review }) => (
     <section key={clusterId} className="flex flex-col gap-3">
-      <h3 className="font-semibold">{t({ en: `Cluster ${name}`, zh: `集群 ${name}` })}</h3>
+      <h3 className="font-semibold">
+        {t({ en: `Cluster ${name}`, zh: `集群 ${name}` })}{' '}
+        <EnvironmentBadge environment={review.environment} />
+      </h3>
       <ReviewBody
         review={review}
         ticks={ticks}

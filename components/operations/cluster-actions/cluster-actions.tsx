@@ -9,10 +9,12 @@ import {
   RotateCw,
   ScanSearch,
   Square,
+  Tag,
   Trash2,
 } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { type ComponentProps, useState } from 'react';
+import { EnvironmentDialog, setEnvironmentWords } from '@/components/cluster/environment-button';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/use-live';
 import { useStartBlocker } from '@/components/monitoring/status/use-start-blocker';
@@ -22,6 +24,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
 import { Link } from '@/components/ui/link';
 import { Menu } from '@/components/ui/menu';
+import type { Environment } from '@/lib/core/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 import { isStartable } from '@/lib/monitoring/overview/cluster-state';
 import { type DeleteCluster, DeleteClusterDialog, removeWords } from './delete-cluster';
@@ -40,20 +43,22 @@ const choices = [
   },
   { choice: 'restart', Icon: RotateCw, text: { en: 'Restart all…', zh: '全部重启…' } },
   { choice: 'stop', Icon: Square, text: { en: 'Stop all…', zh: '全部停止…' } },
+  { choice: 'environment', Icon: Tag, text: setEnvironmentWords },
   { choice: 'rescan', Icon: ScanSearch, text: { en: 'Scan again…', zh: '重新扫描…' } },
   { choice: 'recover', Icon: LifeBuoy, text: { en: 'Recover from a lost host…', zh: '主机丢失后恢复…' } },
   { choice: 'remove', Icon: Trash2, text: removeWords },
   { choice: 'destroy', Icon: Trash2, text: { en: 'Destroy the cluster…', zh: '销毁集群…' } },
 ] as const;
 
+interface Props extends ComponentProps<typeof DeleteCluster> {
+  environment?: Environment | undefined;
+  mayRemove: boolean;
+  mayDestroy: boolean;
+  isAdministrator: boolean;
+}
+
 /** Cluster-wide actions, shown only on the overview. Start needs no confirmation and is offered while it has a node to start. */
-export function ClusterActions({
-  id,
-  name,
-  mayRemove,
-  mayDestroy,
-  mayRescan,
-}: ComponentProps<typeof DeleteCluster> & { mayRemove: boolean; mayDestroy: boolean; mayRescan: boolean }) {
+export function ClusterActions({ id, name, mayRemove, mayDestroy, isAdministrator, environment }: Props) {
   const t = useT();
   const { rolling } = useCapabilities();
   const starting = useBegin();
@@ -94,7 +99,7 @@ export function ClusterActions({
         </Link>
         {choices
           .filter((each) => mayRemove || each.choice !== 'remove')
-          .filter((each) => mayRescan || each.choice !== 'rescan')
+          .filter((each) => isAdministrator || (each.choice !== 'rescan' && each.choice !== 'environment'))
           .filter((each) => mayRecover || each.choice !== 'recover')
           .filter((each) => mayDestroy || each.choice !== 'destroy')
           .filter((each) => rolling || each.choice !== 'rolling-restart')
@@ -111,6 +116,9 @@ export function ClusterActions({
       </Menu>
       {choice === 'remove' ? <DeleteClusterDialog id={id} name={name} onClose={close} /> : null}
       {choice === 'destroy' ? <DestroyDialog clusterId={id} kind={choice} onClose={close} /> : null}
+      {choice === 'environment' ? (
+        <EnvironmentDialog clusterId={id} environment={environment} onClose={close} />
+      ) : null}
       {choice === 'rescan' ? <RescanDialog clusterId={id} onClose={close} /> : null}
       {choice === 'recover' ? <RecoverDialog clusterId={id} onClose={close} /> : null}
       {choice === 'rolling-restart' || choice === 'restart' || choice === 'stop' ? (

@@ -1,6 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
+import { EnvironmentField } from '@/components/cluster/environment-field';
 import { useRequestForm } from '@/components/form/use-request-form';
 import { useTabState } from '@/components/form/use-tab-state';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';
@@ -10,17 +11,18 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
+import { environmentOf } from '@/lib/core/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
 
-const empty = { name: '', hostIds: [] as string[], wantsStandalone: false };
+const empty = { name: '', environment: '', hostIds: [] as string[], wantsStandalone: false };
 
 /** Names a cluster and selects its hosts. The first hosts can be added here. */
 export function NewCluster(forHosts: Inventory) {
   const t = useT();
   const router = useRouter();
   const { value, update } = useTabState('deck-new-cluster', empty);
-  const { name, wantsStandalone } = value;
+  const { name, environment, wantsStandalone } = value;
   const set = (change: Partial<typeof empty>): void => update((before) => ({ ...before, ...change }));
   const { hosts, chosen, setChosen, blocked, add, addFirst, dialogs, unready, buttons } = useHostChoice(
     forHosts,
@@ -34,6 +36,7 @@ export function NewCluster(forHosts: Inventory) {
     input: () => ({
       wizard: true,
       name,
+      environment: environmentOf(environment),
       standalone,
       hostIds: hosts.filter((h) => chosen.includes(h.id)).map((h) => h.id),
     }),
@@ -51,18 +54,25 @@ export function NewCluster(forHosts: Inventory) {
         })
       ) : (
         <Form form={form} className="flex max-w-3xl flex-col gap-4">
-          <TextField
-            {...form.group('name')}
-            className="max-w-sm"
-            label={{ en: 'Cluster name', zh: '集群名称' }}
-            required
-            value={name}
-            onChange={({ target }) => {
-              set({ name: target.value });
-              form.set({ name: target.value });
-            }}
-            autoFocus
-          />
+          <div className="flex flex-wrap items-start gap-3">
+            <TextField
+              {...form.group('name')}
+              className="w-full max-w-sm"
+              label={{ en: 'Cluster name', zh: '集群名称' }}
+              required
+              value={name}
+              onChange={({ target }) => {
+                set({ name: target.value });
+                form.set({ name: target.value });
+              }}
+              autoFocus
+            />
+            <EnvironmentField
+              className="w-48"
+              value={environment}
+              onChange={({ target }) => set({ environment: target.value })}
+            />
+          </div>
           <HostChoice hosts={hosts} chosen={chosen} onChange={setChosen} buttons={buttons} />
           {chosen.length === 1 ? (
             <CheckboxField checked={standalone} onChange={(wanted) => set({ wantsStandalone: wanted })}>

@@ -1,8 +1,9 @@
 'use client';
 
 import { type ReactNode, useEffect } from 'react';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
 import { Button, buttonClass } from '@/components/ui/button';
-import { Dialog } from '@/components/ui/dialog';
+import { Dialog, MarkedDialogs } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
@@ -118,53 +119,70 @@ export default function ReviewDialog<Shown>(props: ReviewProps<Shown> & Reviewed
       );
     },
   };
+  // The review's cluster is not always the one of the page.
+  const mark = known?.environment && <EnvironmentBadge environment={known.environment} />;
   return (
-    <Frame open wide onClose={onClose} title={title}>
-      <Form form={review.binding} onSubmit={() => why || form.send()}>
-        {typeof props.form === 'function' ? props.form(shown) : props.form}
-        <ErrorNotice error={error} />
-        {review.isChecking ? (
-          <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
-        ) : null}
-        <ReviewBody
-          review={seen}
-          ticks={asking}
-          controls={controls}
-          danger={danger}
-          details={props.details?.(shown)}
-          tools={asking && props.tools}
-        >
-          {shown ? children?.(shown) : null}
-        </ReviewBody>
-        <ReviewFooter
-          onClose={onClose}
-          error={isListed ? { code: refusal.code, text: notStarted } : refusal}
-          asking={asking}
-          timing={asking && verdict && { form, control: seen.control, verdict }}
-          // The run that the user is starting is no reason to check again.
-          outdated={
-            seen && (
-              <div hidden={form.busy} className="empty:hidden">
-                <OutdatedReview
-                  key={review.answeredAt}
-                  clusterId={clusterId}
-                  isStale={review.isStale}
-                  onCheck={check}
-                />
-              </div>
-            )
-          }
-        >
-          <Button
-            type="submit"
-            kind={danger || risksData || isDestructive(known?.summary) ? 'danger' : 'primary'}
-            busy={form.busy}
-            blocked={why && t(why)}
+    <MarkedDialogs mark={mark}>
+      <Frame
+        open
+        wide
+        onClose={onClose}
+        title={
+          props.frame && mark ? (
+            <>
+              {title} {mark}
+            </>
+          ) : (
+            title
+          )
+        }
+      >
+        <Form form={review.binding} onSubmit={() => why || form.send()}>
+          {typeof props.form === 'function' ? props.form(shown) : props.form}
+          <ErrorNotice error={error} />
+          {review.isChecking ? (
+            <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
+          ) : null}
+          <ReviewBody
+            review={seen}
+            ticks={asking}
+            controls={controls}
+            danger={danger}
+            details={props.details?.(shown)}
+            tools={asking && props.tools}
           >
-            {t(label)}
-          </Button>
-        </ReviewFooter>
-      </Form>
-    </Frame>
+            {shown ? children?.(shown) : null}
+          </ReviewBody>
+          <ReviewFooter
+            onClose={onClose}
+            error={isListed ? { code: refusal.code, text: notStarted } : refusal}
+            asking={asking}
+            timing={asking && verdict && { form, control: seen.control, verdict }}
+            // The run that the user is starting is no reason to check again.
+            outdated={
+              seen && (
+                <div hidden={form.busy} className="empty:hidden">
+                  <OutdatedReview
+                    key={review.answeredAt}
+                    clusterId={clusterId}
+                    isStale={review.isStale}
+                    onCheck={check}
+                  />
+                </div>
+              )
+            }
+          >
+            <Button
+              type="submit"
+              kind={danger || risksData || isDestructive(known?.summary) ? 'danger' : 'primary'}
+              busy={form.busy}
+              blocked={why && t(why)}
+            >
+              {t(label)}
+            </Button>
+          </ReviewFooter>
+        </Form>
+      </Frame>
+    </MarkedDialogs>
   );
 }

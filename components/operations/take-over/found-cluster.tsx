@@ -2,6 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
+import { EnvironmentField } from '@/components/cluster/environment-field';
 import type { Noted } from '@/components/form/use-action';
 import { shownError, useCheck } from '@/components/form/use-request';
 import { useRequestForm } from '@/components/form/use-request-form';
@@ -22,6 +23,7 @@ import { Link } from '@/components/ui/link';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
 import { OwnAccountsField } from '@/components/workspace/own-accounts/own-accounts-field';
+import { environmentOf } from '@/lib/core/cluster-environment';
 import { forbids, isQuestion } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -91,10 +93,18 @@ function TakeOverForm({ cluster, hostIds, scannedAt }: Props) {
   const [asked, setAsked] = useState<string>();
   const [consent, setConsent] = useState(noConsent);
   const form = useRequestForm('startTakeOver', {
-    values: { name: cluster.name ?? '', user: 'admin', password: '', ownAccounts: false, note: '' },
+    values: {
+      name: cluster.name ?? '',
+      environment: '',
+      user: 'admin',
+      password: '',
+      ownAccounts: false,
+      note: '',
+    },
     input: (values): Noted<'startTakeOver'> => {
       const { accepted, routine } = givenConsent(review ?? { findings: [] }, consent);
-      return { ...values, hostIds, found: cluster.id, consent: { accepted, routine } };
+      const environment = environmentOf(values.environment);
+      return { ...values, environment, hostIds, found: cluster.id, consent: { accepted, routine } };
     },
     done: (started): unknown => started.state === 'started' && router.push(`/runs/${started.runId}`),
     failed: (): void => setAsked(undefined),
@@ -131,6 +141,7 @@ function TakeOverForm({ cluster, hostIds, scannedAt }: Props) {
             disabled={forbidden}
             {...form.field('name')}
           />
+          <EnvironmentField className="w-48" disabled={forbidden} {...form.field('environment')} />
           <TextField
             className="w-48"
             label={

@@ -172,3 +172,17 @@ test('a critical message opens with its problem, and says later that clients are
   expect(subject).toBe('DolphinDB Deck [critical] market-data · Node may not start again · dnode1');
   expect(text).toContain('\nClients: Reads and writes work');
 });
+
+test.each([
+  ['production', 'en', 'market-data [PRODUCTION]'],
+  ['production', 'zh', 'market-data 【生产环境】'],
+  ['test', 'en', 'market-data [test]'],
+] as const)('every message and subject names the environment %s (%s)', (environment, locale, named) => {
+  const cluster = { id: 'c1', name: 'market-data', environment };
+  for (const items of [[item({ cluster })], [item({ cluster }), item({ cluster, subject: 'dnode2' })]]) {
+    const notice = composeNotice(items, locale, link, at);
+    for (const text of [notice.subject, notice.text]) expect(text).toContain(named);
+    for (const service of ['dingtalk', 'feishu', 'slack', 'wecom'] as const)
+      expect(chatText(service, notice, 0)).toContain(named);
+  }
+});

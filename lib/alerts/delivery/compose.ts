@@ -1,3 +1,4 @@
+import { type NamedCluster, withEnvironment } from '@/lib/core/cluster-environment';
 import { formatTime } from '@/lib/core/format/units';
 import { singleLine } from '@/lib/core/show';
 import { counted, type Locale, pick, type Remedy, type Text } from '@/lib/core/text';
@@ -18,7 +19,7 @@ export interface NoticeItem {
   id: string;
   rule: AlertKind;
   severity: Severity;
-  cluster: { id: string; name: string } | null;
+  cluster: NamedCluster | null;
   subject: string;
   message: Text;
   /** Replaces the rule's remedy. */
@@ -80,6 +81,9 @@ const labelled = (word: Text, value: string, locale: Locale): string =>
 
 const dotted = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
+const clusterOf = ({ cluster }: Pick<NoticeItem, 'cluster'>, locale: Locale): string | undefined =>
+  cluster ? withEnvironment(cluster.name, cluster.environment)[locale] : undefined;
+
 /** A problem that has no part in the effect states it without a label. */
 function effectOn({ event, summary, effect }: NoticeItem, locale: Locale): string | undefined {
   const known = summary && effect?.kind !== 'unknown' ? effect?.headline : undefined;
@@ -106,7 +110,7 @@ const openingOf = (item: NoticeItem, locale: Locale): string | undefined =>
 function headline(item: NoticeItem, locale: Locale): string {
   const open = pick(severityNames[item.severity], locale) + (item.repeat ? pick(repeated, locale) : '');
   const mark = item.event === 'cleared' ? pick(over, locale) : open;
-  return `[${mark}] ${dotted(openingOf(item, locale), item.cluster?.name, nameOf(item, locale))}`;
+  return `[${mark}] ${dotted(openingOf(item, locale), clusterOf(item, locale), nameOf(item, locale))}`;
 }
 
 function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): string {
@@ -147,7 +151,7 @@ function subjectOf(items: NoticeItem[], locale: Locale): string {
   if (items.length === 1 && only) return `${KEYWORD} ${headline(only, locale)}`;
   const raised = items.filter(({ event }) => event === 'raised').length;
   const cleared = items.length - raised;
-  const names = [...new Set(items.flatMap(({ cluster }) => (cluster ? [cluster.name] : [])))].join(', ');
+  const names = [...new Set(items.flatMap((item) => clusterOf(item, locale) ?? []))].join(', ');
   const counts =
     locale === 'zh'
       ? [raised ? `${raised} 条告警` : '', cleared ? `${cleared} 条恢复` : ''].filter(Boolean).join('，')
@@ -222,8 +226,8 @@ export function composeAnnouncement(
     message: pick(message, locale),
     link: new URL(path, base).href,
   }));
-  const heads = events.map(({ title, cluster }) =>
-    [`[${singleLine(title)}]`, cluster?.name].filter(Boolean).join(' '),
+  const heads = events.map((event) =>
+    [`[${singleLine(event.title)}]`, clusterOf(event, locale)].filter(Boolean).join(' '),
   );
   const hasOwnLinks = items.length > 1 && items.every(({ isReport }) => isReport);
   const paragraphs = events.map(({ message, link }, at) =>

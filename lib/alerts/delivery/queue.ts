@@ -1,5 +1,6 @@
 // A channel's alerts and announcements are stored in two tables, but form one queue.
 import 'server-only';
+import { namedCluster } from '@/lib/core/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { announce } from '@/lib/platform/db/changes/announce';
@@ -51,7 +52,11 @@ function isOpenOutage(incident: AlertIncident | null): boolean {
 async function waitingAlerts(channelId: string): Promise<Queued[]> {
   const rows = await db().alertDelivery.findMany({
     where: { ...pending, channelId },
-    include: { alert: { include: { cluster: { select: { id: true, name: true } }, incident: true } } },
+    include: {
+      alert: {
+        include: { cluster: { select: { id: true, name: true, environment: true } }, incident: true },
+      },
+    },
     // For one subject this is the order of events: "raised" sorts after "cleared".
     orderBy: [{ alert: { raisedAt: 'asc' } }, { event: 'desc' }],
   });
@@ -69,7 +74,7 @@ async function waitingAlerts(channelId: string): Promise<Queued[]> {
         event: event === 'cleared' ? 'cleared' : 'raised',
         ...(event === 'repeat' && { repeat: true }),
         ...alertFields(alert),
-        cluster: alert.cluster,
+        cluster: alert.cluster && namedCluster(alert.cluster),
         incidentId: alert.incidentId,
         raisedAt: alert.raisedAt.toISOString(),
         clearedAt: clearedAt?.toISOString() ?? null,

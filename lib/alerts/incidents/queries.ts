@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access';
+import { namedCluster } from '@/lib/core/cluster-environment';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
@@ -35,7 +36,9 @@ export const openAlertCounts = sharedValue('open-alert-counts', async (): Promis
   return counts;
 });
 
-const include = { cluster: { select: { id: true, name: true } } } satisfies Prisma.AlertInclude;
+const include = {
+  cluster: { select: { id: true, name: true, environment: true } },
+} satisfies Prisma.AlertInclude;
 type Stored = Prisma.AlertGetPayload<{ include: typeof include }>;
 
 async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
@@ -51,7 +54,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
     const hostId = hostIds.get(subject);
     const row = {
       id,
-      cluster,
+      cluster: cluster && namedCluster(cluster),
       subject,
       seen,
       rule: alert.rule as AlertKind,
@@ -94,7 +97,7 @@ export async function findIncidents(
   );
   const explain = await explainer(open);
   return found.flatMap((incident) => {
-    const { id, cluster, closedAt } = incident;
+    const { id, closedAt } = incident;
     const alerts = leadFirst(incident.alerts).flatMap((each) => rows.get(each.id) ?? []);
     const [lead] = alerts;
     if (!lead) return [];
@@ -104,7 +107,7 @@ export async function findIncidents(
     const { advice, remedy = checks[lead.rule].remedy } = explain(lead);
     return {
       id,
-      cluster,
+      cluster: lead.cluster,
       effect,
       alerts,
       severity: severityOf(

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NamedCluster } from '@/lib/core/cluster-environment';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, alertKinds } from '../checks/list';
@@ -11,7 +12,7 @@ export interface AlertRow extends Presented {
   id: string;
   rule: AlertKind;
   severity: Severity;
-  cluster: { id: string; name: string } | null;
+  cluster: NamedCluster | null;
   subject: string;
   /** The inventory host, if the subject is one. */
   hostId?: string;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Environment } from '@/lib/core/cluster-environment';
+import { ENVIRONMENTS, type Environment } from '@/lib/core/cluster-environment';
 import { DisplayName } from '@/lib/core/display-name';
 import { expecting } from '@/lib/core/input/rule';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -26,11 +26,14 @@ export const InstallDir = z
 
 export const ClusterName = DisplayName.min(1);
 
+export const ClusterEnvironment = z.enum(ENVIRONMENTS);
+
 /** Identifies the cluster that a request is about. */
 export const OfCluster = z.object({ clusterId: z.string().max(100) });
 
 export const CreateDraftInput = z.object({
   name: ClusterName,
+  environment: ClusterEnvironment.optional(),
   hostIds: z.array(z.string()).min(1).max(50),
   standalone: z.boolean().optional(),
 });
@@ -41,6 +44,7 @@ export const UpdateDraftInput = z.object({
   /** The revision that the change is based on. The change is rejected if the database has a newer one. */
   revision: z.number().int(),
   name: ClusterName.optional(),
+  environment: ClusterEnvironment.optional().describe('After the deployment, use `setEnvironment`.'),
   installDir: InstallDir.optional(),
   packageId: z.string().nullable().optional(),
   licenceId: z.string().nullable().optional(),

@@ -11,10 +11,12 @@ import { channels } from './requests/channels';
 import { clusters } from './requests/clusters';
 import { config } from './requests/config';
 import { configRepair } from './requests/config-repair';
+import { connect } from './requests/connect';
 import { connections } from './requests/connections';
 import { credentials } from './requests/credentials';
 import { data } from './requests/data';
 import { drafts } from './requests/drafts';
+import { environment } from './requests/environment';
 import { health } from './requests/health';
 import { help } from './requests/help';
 import { hostChecks } from './requests/host-checks';
@@ -73,6 +75,7 @@ const requests = {
   ...about(['data', 'accounts'], query),
   ...about(['accounts'], accounts),
   ...about(['clusters', 'runs'], clusterState),
+  ...about(['clusters', 'config'], connect),
   ...about(['config'], config),
   ...about(['config'], configRepair),
   ...about(['runs'], operations),
@@ -90,6 +93,7 @@ const requests = {
   ...about(['packages'], plugins),
   ...about(['clusters'], takeOverRequests),
   ...about(['clusters'], drafts),
+  ...about(['clusters'], environment),
   ...about(['clusters'], specs),
   ...about(['clusters'], clusters),
   ...about(['users'], signIn),

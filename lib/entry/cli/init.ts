@@ -5,6 +5,7 @@ export function starterFile(locale: Locale): string {
   const note = (en: string, zh: string): string => `# ${{ en, zh }[locale]}`;
   return `${note('Edit this file, then run "deck deploy FILE --fix". "deck schema" lists every key.', '修改本文件后执行“deck deploy FILE --fix”。全部字段见“deck schema”。')}
 name: prod
+environment: production ${note('or disaster-recovery, staging, test or development', '或 disaster-recovery、staging、test、development')}
 
 ${note('A path relative to this file, or the version of a package in Deck.', '相对于本文件的路径，或 Deck 中已有安装包的版本号。')}
 package: ./DolphinDB_Linux64_V3.00.2.zip

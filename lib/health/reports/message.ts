@@ -38,12 +38,12 @@ function summary(report: Report, locale: Locale): string {
 
 /** Returns the message about a report. It is in the report's language, whatever the channel's is. */
 export function reportMessage(id: string, report: Report): Announcement {
-  const { health, clusterName, language = 'en' } = report;
+  const { health, clusterName, environment, language = 'en' } = report;
   const fixed = (text: string): Text => ({ en: text, zh: text });
   return {
     event: 'health.report',
     severity: 'info',
-    cluster: { id: health.clusterId, name: clusterName },
+    cluster: { id: health.clusterId, name: clusterName, environment },
     title: fixed(reportTitle[language]),
     message: fixed(summary(report, language)),
     path: `${reportsPath(health.clusterId)}/${id}`,

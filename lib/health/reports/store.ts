@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { nudgeDeliveries } from '@/lib/alerts/events';
 import { notVisible } from '@/lib/core/access';
 import { latestCredible } from '@/lib/core/clock';
+import { environmentOf } from '@/lib/core/cluster-environment';
 import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { queueReport } from '@/lib/platform/announcements/announce';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
@@ -34,7 +35,10 @@ export async function storeReport(health: Assessment, actor?: Actor): Promise<vo
   const id = randomUUID();
   const createdAt = new Date(health.at);
   await db().$transaction(async (tx) => {
-    const cluster = await tx.cluster.findUnique({ where: { id: clusterId }, select: { name: true } });
+    const cluster = await tx.cluster.findUnique({
+      where: { id: clusterId },
+      select: { name: true, environment: true },
+    });
     if (!cluster) throw notVisible();
     const schedule = await scheduleOf(tx, clusterId);
     if (schedule && schedule.dueAt <= health.at)
@@ -51,6 +55,7 @@ export async function storeReport(health: Assessment, actor?: Actor): Promise<vo
     const chosen = schedule?.settings.channelIds ?? [];
     const report: Report = {
       clusterName: cluster.name,
+      environment: environmentOf(cluster.environment),
       createdBy: actor?.userName,
       language: schedule?.settings.language,
       timeZone: schedule?.settings.timeZone,

@@ -1,3 +1,4 @@
+import type { Environment } from '@/lib/core/cluster-environment';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Assessment, HealthEntry, HealthSummary, HealthVerdict } from '../types';
 
@@ -32,6 +33,7 @@ export interface Recipient extends ReportChannel {
 /** A report as it is stored. */
 export interface Report {
   clusterName: string;
+  environment?: Environment | undefined;
   /** Absent if the schedule created it. */
   createdBy?: string;
   /** Without settings, the reader's language and time zone apply. */

@@ -15,6 +15,7 @@ export async function auditedDraft(tx: Tx, id: string): Promise<object> {
   const { name, installDir, consoleUser, licence } = row;
   return {
     name,
+    environment: row.environment ?? undefined,
     installDir,
     consoleUser,
     packageId: row.package?.fileName,

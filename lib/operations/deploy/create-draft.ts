@@ -57,6 +57,7 @@ export async function createDraft(
     const cluster = await tx.cluster.create({
       data: {
         name: input.name,
+        environment: input.environment,
         spec,
         installDir: freeDirectory(DEFAULT_INSTALL_DIR, spec, claims),
         packageId: newest?.id ?? null,
@@ -76,6 +77,7 @@ export async function createDraft(
     await writeAudit(tx, actor, {
       action: 'cluster.create-draft',
       ...about('cluster', cluster.id, cluster.name),
+      ...(input.environment && { details: { environment: input.environment } }),
     });
     return cluster.id;
   });

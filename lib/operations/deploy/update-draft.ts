@@ -87,9 +87,9 @@ export const hasHosts = (spec: ClusterSpec, hosts: { address: string }[]): boole
   dequal(spec.hosts.map(({ address }) => address).sort(), hosts.map(({ address }) => address).sort());
 
 function scalarChanges(input: UpdateDraftInput) {
-  const { name, installDir, packageId, licenceId, consoleUser } = input;
+  const { name, environment, installDir, packageId, licenceId, consoleUser } = input;
   return Object.fromEntries(
-    Object.entries({ name, installDir, packageId, licenceId, consoleUser }).filter(
+    Object.entries({ name, environment, installDir, packageId, licenceId, consoleUser }).filter(
       ([, value]) => value !== undefined,
     ),
   );

@@ -5,7 +5,7 @@ import { oldVersionFindings } from '@/lib/cluster/compatibility/findings';
 import { inventoryChanged } from '@/lib/cluster/records/changes';
 import { typedPassword } from '@/lib/cluster/records/console-account';
 import { contextOf, resolveCluster, storeInstallations } from '@/lib/cluster/records/resolve-cluster';
-import { ClusterName } from '@/lib/cluster/records/schemas';
+import { ClusterEnvironment, ClusterName } from '@/lib/cluster/records/schemas';
 import { withFoundCluster } from '@/lib/cluster/records/session-policies';
 import { storeRevision } from '@/lib/cluster/revisions/store';
 import type { Consent } from '@/lib/core/consent';
@@ -43,6 +43,7 @@ export const TakeOverInput = z.object({
   /** The id of the cluster to take over, among those found on these hosts. */
   found: z.string().max(100_000),
   name: ClusterName,
+  environment: ClusterEnvironment.optional(),
   user: z.string().min(1).max(30),
   password: z.string().min(1).max(100),
   /** Administrators run scripts with their own DolphinDB accounts too. Operators always do at first. */
@@ -124,7 +125,7 @@ export async function reviewTakeOver(input: TakeOverInput): Promise<TakeOverRevi
 
 async function store(
   { id, cluster }: Examined,
-  { name, user, password, ownAccounts = false }: TakeOverInput,
+  { name, environment, user, password, ownAccounts = false }: TakeOverInput,
   goods: { packageId: string | null; licenceId: string | null },
   actor: Actor,
 ): Promise<void> {
@@ -147,6 +148,7 @@ async function store(
       data: {
         id,
         name,
+        environment,
         spec: json(spec),
         installDir: stored[0]?.dir ?? '',
         deployedAt: now,
@@ -164,7 +166,7 @@ async function store(
     await storeInstallations(tx, id, stored);
     const revision = { clusterId: id, number: 1, kind: 'first' as const, note: '', appliedAt: now };
     await storeRevision(tx, { ...revision, documents, changes: [], restart: [] }, actor);
-    const details = { account: user, hosts: spec.hosts.map(({ address }) => address) };
+    const details = { environment, account: user, hosts: spec.hosts.map(({ address }) => address) };
     await writeAudit(tx, actor, { action: 'cluster.take-over', ...about('cluster', id, name), details });
   });
 }

@@ -1,5 +1,6 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
+import { type NamedCluster, namedCluster } from '@/lib/core/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { Tx } from '@/lib/platform/db/client';
 import { ANNOUNCEMENTS, accepts, type Topic } from './routing';
@@ -13,7 +14,7 @@ export interface Announcement {
   message: Text;
   /** Decides which channels get it. The default is `warning`. */
   severity?: 'critical' | 'warning' | 'info';
-  cluster?: { id: string; name: string } | null;
+  cluster?: NamedCluster | null;
   /** The page of Deck that the message links to. */
   path?: string;
 }
@@ -45,7 +46,7 @@ function contentOf({ event, title, message, severity = 'warning', cluster, path 
     path,
     title: { en: title.en, zh: title.zh },
     message: { en: message.en, zh: message.zh },
-    cluster: cluster ? { id: cluster.id, name: cluster.name } : null,
+    cluster: cluster ? namedCluster(cluster) : null,
   } satisfies AnnouncedEvent;
 }
 

@@ -90,6 +90,7 @@ export const sentences = {
   },
   'cluster.create-draft': { en: 'Create draft {name}', zh: '创建草稿 {name}' },
   'cluster.close-directories': { en: 'Close the directories of {name}', zh: '收紧 {name} 的目录权限' },
+  'cluster.environment': { en: 'Set the environment of {name}', zh: '设置 {name} 的环境' },
   'cluster.delete': { en: 'Delete cluster {name}', zh: '删除集群 {name}' },
   'cluster.write-probe': {
     en: 'Turn the write probe of {name} on or off',

@@ -54,6 +54,7 @@ const words: Record<string, Text> = {
   disabled: { en: 'Disabled', zh: '停用' },
   documents: { en: 'Files', zh: '文件' },
   downloadBase: { en: 'Base address', zh: '下载基址' },
+  environment: { en: 'Environment', zh: '环境' },
   hasPassword: { en: 'Has a password', zh: '已设置密码' },
   imageRepository: { en: 'Image repository', zh: '镜像仓库' },
   framing: { en: 'Framing', zh: '分帧方式' },

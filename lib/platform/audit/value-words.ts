@@ -1,7 +1,9 @@
+import { environmentWords } from '@/lib/core/cluster-environment';
 import type { Text } from '@/lib/core/text';
 
 /** The words for the values of fields that have fixed choices. */
 const choices: Record<string, Record<string, Text>> = {
+  environment: environmentWords,
   framing: {
     line: { en: 'one message per line', zh: '每行一条消息' },
     'octet-counting': { en: 'octet counting', zh: '长度前缀' },

@@ -2,6 +2,7 @@ import { redirect } from 'next/navigation';
 import { ChangeNotice } from '@/components/change-control/change-notice';
 import { ClusterHeader } from '@/components/cluster/cluster-header';
 import { ClusterTabs } from '@/components/cluster/cluster-tabs';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
 import { LiveNotices } from '@/components/cluster/live-notices';
 import { ScheduleNotice } from '@/components/cluster/schedule-notice';
 import { WhenCalm } from '@/components/cluster/when-calm';
@@ -10,6 +11,8 @@ import { InitialStatus } from '@/components/monitoring/status/live-provider';
 import { ClusterActions } from '@/components/operations/cluster-actions/cluster-actions';
 import { DestroyedCluster } from '@/components/operations/cluster-actions/destroyed-cluster';
 import { NewPassword } from '@/components/operations/deploy/new-password';
+import { MarkedDialogs } from '@/components/ui/dialog';
+import { HostNames } from '@/components/ui/host-names';
 import { PageHeader } from '@/components/ui/panel';
 import { httpsAliases } from '@/lib/cluster/records/certificates';
 import { passwordRules } from '@/lib/cluster/records/password';
@@ -47,50 +50,57 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
       </>
     );
   }
+  const { environment } = cluster;
   const capabilities = capabilitiesOf(cluster.spec);
   return (
-    <InitialStatus status={initialStatus(statusOf(clusterId), cluster.spec.hosts)}>
+    <InitialStatus status={initialStatus(statusOf(clusterId), cluster.hostList)}>
       <CapabilitiesProvider value={capabilities}>
-        <div className="flex flex-col gap-3">
-          <ClusterHeader
-            clusterId={clusterId}
-            name={cluster.name}
-            verdict={await headerVerdict(clusterId)}
-            actions={
-              mayOperate ? (
-                <ClusterActions
-                  id={clusterId}
-                  name={cluster.name}
-                  mayRemove={mayDeploy}
-                  mayDestroy={mayDestroy}
-                  mayRescan={hasRole(user.role, 'administrator')}
-                />
-              ) : undefined
-            }
-          />
-          <LiveNotices clusterId={clusterId} />
-          <ChangeNotice clusterId={clusterId} />
-          <ScheduleNotice clusterId={clusterId} />
-          {mayOperate && (await offersNewPassword(clusterId)) ? (
-            <WhenCalm clusterId={clusterId} hash="#password">
-              <NewPassword
+        <HostNames hosts={cluster.hostList}>
+          <MarkedDialogs mark={environment && <EnvironmentBadge environment={environment} />}>
+            <div className="flex flex-col gap-3">
+              <ClusterHeader
                 clusterId={clusterId}
-                user={cluster.consoleUser}
-                rules={passwordRules(cluster.spec)}
+                name={cluster.name}
+                environment={environment}
+                verdict={await headerVerdict(clusterId)}
+                actions={
+                  mayOperate ? (
+                    <ClusterActions
+                      id={clusterId}
+                      name={cluster.name}
+                      mayRemove={mayDeploy}
+                      mayDestroy={mayDestroy}
+                      environment={environment}
+                      isAdministrator={hasRole(user.role, 'administrator')}
+                    />
+                  ) : undefined
+                }
               />
-            </WhenCalm>
-          ) : null}
-          <ServerWarnings clusterId={clusterId} />
-          <ClusterTabs
-            clusterId={clusterId}
-            sections={navigation(user.access, await getT(), { id: clusterId, capabilities })}
-            installDir={cluster.installDir}
-            https={await httpsAliases(cluster)}
-            hostIds={Object.fromEntries(cluster.hostList.map(({ address, id }) => [address, id]))}
-            mayOperate={mayOperate}
-          />
-          {children}
-        </div>
+              <LiveNotices clusterId={clusterId} />
+              <ChangeNotice clusterId={clusterId} />
+              <ScheduleNotice clusterId={clusterId} />
+              {mayOperate && (await offersNewPassword(clusterId)) ? (
+                <WhenCalm clusterId={clusterId} hash="#password">
+                  <NewPassword
+                    clusterId={clusterId}
+                    user={cluster.consoleUser}
+                    rules={passwordRules(cluster.spec)}
+                  />
+                </WhenCalm>
+              ) : null}
+              <ServerWarnings clusterId={clusterId} />
+              <ClusterTabs
+                clusterId={clusterId}
+                sections={navigation(user.access, await getT(), { id: clusterId, capabilities })}
+                installDir={cluster.installDir}
+                https={await httpsAliases(cluster)}
+                hostIds={Object.fromEntries(cluster.hostList.map(({ address, id }) => [address, id]))}
+                mayOperate={mayOperate}
+              />
+              {children}
+            </div>
+          </MarkedDialogs>
+        </HostNames>
       </CapabilitiesProvider>
     </InitialStatus>
   );

@@ -23,7 +23,7 @@ export const cluster: Table<Column<'Cluster'>> = {
   title: () => ({ en: 'DolphinDB accounts', zh: 'DolphinDB 账户' }),
   path: 'accounts',
   fields: {
-    ...plain('id', 'name', 'progress', 'revision', 'createdAt', 'createdBy', 'updatedAt'),
+    ...plain('id', 'name', 'environment', 'progress', 'revision', 'createdAt', 'createdBy', 'updatedAt'),
     // These describe the hosts, which a restore does not change.
     ...plain('spec', 'installDir', 'deployedAt', 'packageId', 'licenceId', 'consolePasswordAt'),
     ...plain('safeLogins'),

@@ -2,7 +2,12 @@ import 'server-only';
 import { z } from 'zod';
 import { ConfirmAccountInput, confirmAccount } from '@/lib/cluster/installations/sessions/confirm-account';
 import { RenewAccountInput } from '@/lib/cluster/installations/sessions/renew-account';
-import { CreateDraftInput, OfCluster, UpdateDraftInput } from '@/lib/cluster/records/schemas';
+import {
+  ClusterEnvironment,
+  CreateDraftInput,
+  OfCluster,
+  UpdateDraftInput,
+} from '@/lib/cluster/records/schemas';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
@@ -24,6 +29,7 @@ const Draft = named(
   z.object({
     id: z.string(),
     name: z.string(),
+    environment: ClusterEnvironment.optional(),
     deployed: z.boolean(),
     revision: z
       .number()

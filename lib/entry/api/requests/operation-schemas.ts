@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ControlledReview } from '@/lib/change-control/start';
+import { ClusterEnvironment } from '@/lib/cluster/records/schemas';
 import { forbids } from '@/lib/core/finding';
 import { withKeys } from '../finding-keys';
 import { DiffLine, Finding, named, PlanSummary, Problem, Stage, Text } from '../schemas';
@@ -8,6 +9,7 @@ export const Review = named(
   'Review',
   z.object({
     title: Text,
+    environment: ClusterEnvironment.optional().describe('The cluster’s environment, if it is set.'),
     summary: PlanSummary.optional(),
     blocked: z
       .boolean()

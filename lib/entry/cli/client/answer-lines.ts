@@ -1,3 +1,4 @@
+import { type Environment, withEnvironment } from '@/lib/core/cluster-environment';
 import { formatTime } from '@/lib/core/format/units';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Answers, Step } from '@/lib/entry/api/answers';
@@ -51,11 +52,12 @@ export function answerLines(
   answers: Answers,
   reasons: Status['reasons'],
   locale: Locale,
+  environment?: Environment,
 ): string[] {
   const { headline, service, nextStep } = answers;
   const tolerance = presentTolerance(service);
   return [
-    labelled({ en: name, zh: name }, pick(headline, locale), locale),
+    labelled(withEnvironment(name, environment), pick(headline, locale), locale),
     ...indented([
       ...(tolerance ? [pick(tolerance, locale)] : []),
       ...withoutRepeats(answers).flatMap((incident) => incidentLines(incident, reasons, locale)),

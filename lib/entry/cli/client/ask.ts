@@ -1,3 +1,4 @@
+import { type Environment, environmentMark } from '@/lib/core/cluster-environment';
 import type { Consent } from '@/lib/core/consent';
 import { needsToken, outdatedTokens, tokensOf } from '@/lib/core/consent';
 import { forbids, isHazard } from '@/lib/core/finding';
@@ -72,10 +73,12 @@ function noTerminal(review: Asked, flags: Flags): UsageError {
   return new UsageError({ en: lines('en'), zh: lines('zh') });
 }
 
-async function ask(questions: Question[], { out }: Context): Promise<void> {
+/** The review may have scrolled away, so each prompt names the environment again. */
+async function ask(questions: Question[], { environment }: Asked, { out }: Context): Promise<void> {
+  const mark = environment ? `${out.t(environmentMark(environment))} ` : '';
   for (const { about, prompt, word } of questions) {
     out.progress(about ? `\n${about}` : '');
-    const answer = await answerTo(out.t(prompt));
+    const answer = await answerTo(mark + out.t(prompt));
     if (answer === undefined) out.progress('');
     if (word ? answer === word : /^(y|yes|是)$/i.test(answer ?? '')) continue;
     throw notConfirmed({
@@ -96,12 +99,12 @@ export async function obtainConsent(review: Asked, context: Context): Promise<Co
     await explainingInterrupt(
       context,
       () => [NOT_STARTED],
-      () => ask(questions, context),
+      () => ask(questions, review, context),
     );
   return { accepted: tokensOf(review.findings.filter(needsToken)), word: review.word, routine: true };
 }
 
 /** With --interactive, asks before a change that has no review. */
-export async function askToContinue(context: Context): Promise<void> {
-  await obtainConsent({ findings: [] }, context);
+export async function askToContinue(context: Context, environment: Environment | undefined): Promise<void> {
+  await obtainConsent({ findings: [], environment }, context);
 }

@@ -1,3 +1,4 @@
+import type { Environment } from '@/lib/core/cluster-environment';
 import { quote } from '@/lib/core/commands/quote';
 import { type Consent, isCovered, needsToken, outdatedTokens } from '@/lib/core/consent';
 import { type Finding, forbids, isHazard, isQuestion, isRoutine, type Question } from '@/lib/core/finding';
@@ -12,6 +13,7 @@ import type { Context } from './context';
 export interface Asked {
   findings: Finding[];
   word?: string | undefined;
+  environment?: Environment | undefined;
 }
 
 export const consentOf = ({ accept = [], confirm, yes }: Flags): Consent => ({

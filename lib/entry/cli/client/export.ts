@@ -9,8 +9,8 @@ import type { ClientCommand } from './context';
 import { EXIT } from './failure';
 
 const HEADING: Text = {
-  en: 'To deploy on other hosts, change name and each host’s address and hostKey, and set the variables named by env.',
-  zh: '如需部署到其他主机，请修改 name 以及各主机的 address 和 hostKey，并设置 env 指定的环境变量。',
+  en: 'To deploy on other hosts, change name, environment and each host’s address and hostKey, and set the variables named by env.',
+  zh: '如需部署到其他主机，请修改 name、environment 以及各主机的 address 和 hostKey，并设置 env 指定的环境变量。',
 };
 
 function asYaml(file: ClusterFile, comments: string[]): string {

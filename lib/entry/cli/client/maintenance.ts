@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostOutcome } from '@/lib/change-control/host-maintenance';
+import { ENVIRONMENTS, withEnvironment } from '@/lib/core/cluster-environment';
 import type { HostReview } from '@/lib/entry/api/requests/host-maintenance';
 import type { Direction } from '@/lib/operations/maintenance/scope';
 import { UsageError } from '../usage-error';
@@ -59,7 +60,7 @@ async function previewAll(
 ): Promise<Outcome[]> {
   const outcomes: Outcome[] = [];
   for (const { clusterId, name, review } of clusters) {
-    if (clusters.length > 1) context.out.line(name);
+    if (clusters.length > 1) context.out.line(withEnvironment(name, review.environment));
     const path = `/clusters/${clusterId}/operations/maintenance-${direction}`;
     outcomes.push(await previewSteps(path, { host, ...terms }, review, context));
   }
@@ -83,7 +84,11 @@ async function change(
   }
   if (review.clusters.length > 1) out.subject.cluster = undefined;
   const findings = review.clusters.flatMap((each) => each.review.findings);
-  const asked = { word: review.word, findings };
+  // Production is the first of the list, so a host that also serves it is asked about as production.
+  const environment = ENVIRONMENTS.find((one) =>
+    review.clusters.some((each) => each.review.environment === one),
+  );
+  const asked = { word: review.word, findings, environment };
   const missing = review.blocked ? undefined : missingFlags(asked, flags);
   if (flags['dry-run']) {
     const shown = early ?? (await previewAll(host, request, review, context));

@@ -1,5 +1,6 @@
 import type { Started } from '@/lib/change-control/schemas';
 import { reviewWords } from '@/lib/change-control/state-names';
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import type { Difference } from '@/lib/core/differences';
 import { singleLine } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
@@ -42,7 +43,7 @@ function printRequest(request: RequestView, context: Context): void {
   const { title, requestedBy, note, startAt, now } = request;
   const review = now?.review ?? request.review;
   const { out } = context;
-  out.progress(`${out.t(title)} (${requestedBy})`);
+  out.progress(`${out.t(withEnvironment(title, request.environment))} (${requestedBy})`);
   const start = startAt && { en: `Start time: ${startAt}`, zh: `开始时间：${startAt}` };
   const terms = [overrideText(request), start, singleLine(note)];
   for (const line of [
@@ -68,7 +69,7 @@ export const approve: ClientCommand = async (id, context) => {
   const path = await pathOf(id, context);
   const request = await api.get<RequestView>(`${path}?fresh=true`);
   printRequest(request, context);
-  await askToContinue(context);
+  await askToContinue(context, request.environment);
   if (!flags.yes && !flags.interactive) {
     if (request.state === 'pending' && !request.now?.obstacle)
       out.progress({ en: 'To approve, add: --yes', zh: '如需批准，请添加：--yes' });

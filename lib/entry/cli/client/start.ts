@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Started, StartOptions } from '@/lib/change-control/schemas';
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { forbids } from '@/lib/core/finding';
 import { byCause } from '@/lib/core/merge-findings';
@@ -62,7 +63,7 @@ export function printReview(review: Review, context: Context): void {
       forbids(each) ||
       !printed.some((line) => line.includes(`${each.rule}: ${out.t(each.message)}`)),
   );
-  out.progress(review.title);
+  out.progress(withEnvironment(review.title, review.environment));
   printSections({ ...review, findings }, printFindings, context);
   if (review.needsApproval)
     out.progress({ en: '  A second user must approve this run.', zh: '  此任务须经他人审批。' });
@@ -168,7 +169,7 @@ export async function resumeRun(id: string, context: Context): Promise<Started> 
   });
   if (review) printReview(review, context);
   if (review?.findings.length) return postConfirmed(path, {}, review, context);
-  await askToContinue(context);
+  await askToContinue(context, review?.environment);
   return postStart<Started>(
     context,
     path,

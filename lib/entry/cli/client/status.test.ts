@@ -67,6 +67,7 @@ test('the answers say what works, why not, and end with a command', () => {
   ];
   const lines = answerLines('demo', answers, reasons, 'en');
   expect(lines[0]).toBe('demo: Reads and writes work.');
+  expect(answerLines('demo', answers, reasons, 'en', 'production')[0]).toMatch(/^demo \[PRODUCTION\]: /);
   expect(lines.join('\n')).toMatch(/c1 is down.*Not checked: Logs.*Next step/s);
   expect(lines.at(-1)).toMatch(/^ +deck start demo c1\b/);
   expect(printed(reasons)).toEqual([]);

@@ -43,7 +43,7 @@ const chineseRoles: Record<string, string> = {
   single: '单节点',
 };
 
-function stateOf({ deployed, destroyed, health }: Cluster): Text {
+export function stateOf({ deployed, destroyed, health }: Cluster): Text {
   if (destroyed) return destroyStates[destroyed];
   if (!deployed) return { en: 'draft', zh: '草稿' };
   if (!health) return healthWords.unknown;
@@ -54,22 +54,23 @@ function stateOf({ deployed, destroyed, health }: Cluster): Text {
 }
 
 function printAnswers(clusters: Cluster[], { out }: Context): void {
-  for (const { name, health } of clusters) {
+  for (const { name, environment, health } of clusters) {
     if (!health?.answers) continue;
     const { answers, reasons } = health;
     if (clusters.length <= FEW_CLUSTERS || answers.incidents.length > 0 || answers.nextStep)
-      for (const line of [...answerLines(name, answers, reasons, out.locale), '']) out.line(line);
+      for (const line of [...answerLines(name, answers, reasons, out.locale, environment), ''])
+        out.line(line);
   }
 }
 
-function badgeOf({ health }: Cluster): Text | undefined {
+export function badgeOf({ health }: Cluster): Text | undefined {
   if (!health) return undefined;
   const word = verdictWords[health.current];
   const beside = besideBadge(health);
   return beside ? { en: `${word.en} (${beside.en})`, zh: `${word.zh}（${beside.zh}）` } : word;
 }
 
-export const clusterColumns: Column<Cluster>[] = [
+const clusterColumns: Column<Cluster>[] = [
   [CLUSTER, ({ name }) => name],
   [STATE, stateOf],
   [{ en: 'RUNNING', zh: '运行中节点' }, ({ health }) => health && `${health.running}/${health.total}`],

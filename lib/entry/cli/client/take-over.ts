@@ -1,8 +1,10 @@
 import { ClusterName } from '@/lib/cluster/records/schemas';
+import { ENVIRONMENTS, environmentOf, withEnvironment } from '@/lib/core/cluster-environment';
 import { forbids } from '@/lib/core/finding';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Run } from '@/lib/entry/api/requests/run-schemas';
 import type { TakeOverReview } from '@/lib/entry/api/requests/take-over';
+import type { TakeOverInput } from '@/lib/operations/take-over/take-over';
 import { operationCommand } from '../advice/commands';
 import { UsageError } from '../usage-error';
 import { obtainConsent } from './ask';
@@ -96,8 +98,13 @@ async function repeat(cluster: Managed, wanted: WantedHost[], context: Context):
   return finish(await followStart(started, cluster.id, context, true), context);
 }
 
-async function reviewAndStart(input: object, context: Context): Promise<number> {
+async function reviewAndStart(
+  input: Omit<TakeOverInput, 'name'> & { name: string | undefined },
+  context: Context,
+): Promise<number> {
   const { api, out, flags } = context;
+  const { name = '', environment } = input;
+  const shown = withEnvironment(name, environment);
   const review = await api
     .query<TakeOverReview>('/take-over/review', { ...input, retryLogin: flags['retry-login'] })
     .catch((error: Failure) => {
@@ -108,6 +115,7 @@ async function reviewAndStart(input: object, context: Context): Promise<number> 
       );
     });
   const { findings, version, blocked } = review;
+  if (environment) out.progress(shown);
   if (version) out.progress(`  DolphinDB ${version}`);
   printSections(review, printFindings, context);
   const remedy = blocked
@@ -116,7 +124,7 @@ async function reviewAndStart(input: object, context: Context): Promise<number> 
   const against = findings.find(forbids) ?? (flags.interactive ? undefined : unaccepted(review, flags)[0]);
   if (flags['dry-run'] && !blocked) {
     if (remedy) out.progress(remedy);
-    out.line({ en: `Would take it over as ${flags.name}.`, zh: `将以名称 ${flags.name} 接管。` });
+    out.line({ en: `Would take it over as ${shown.en}.`, zh: `将以名称 ${shown.zh} 接管。` });
     out.result({ review });
     return EXIT.ok;
   }
@@ -126,7 +134,7 @@ async function reviewAndStart(input: object, context: Context): Promise<number> 
     out.result({ error, review });
     return EXIT.rejected;
   }
-  const consent = await obtainConsent(review, context);
+  const consent = await obtainConsent({ ...review, environment }, context);
   const { runId } = await postStart<{ runId: string }>(
     context,
     '/take-over/start',
@@ -144,6 +152,12 @@ export const takeOver: ClientCommand = async (lines, context) => {
     throw new UsageError({
       en: '--name must have at most 60 characters, with no spaces at either end and no line breaks or other control characters',
       zh: '--name 最多 60 个字符，首尾不能有空格，且不能包含换行符或其他控制字符',
+    });
+  const environment = environmentOf(flags.environment ?? null);
+  if (environment !== flags.environment)
+    throw new UsageError({
+      en: `--environment must be one of ${ENVIRONMENTS.join(', ')}`,
+      zh: `--environment 只能是以下之一：${ENVIRONMENTS.join('、')}`,
     });
   const wanted = hostsIn(lines, flags);
   const followed = await followMovedHosts(wanted, context);
@@ -165,7 +179,7 @@ export const takeOver: ClientCommand = async (lines, context) => {
   if (found.here && found.here.name === name) return repeat(found.here, wanted, context);
   if (account)
     return reviewAndStart(
-      { hostIds, found: found.id, name, ...account, ownAccounts: flags['own-accounts'] },
+      { hostIds, found: found.id, name, environment, ...account, ownAccounts: flags['own-accounts'] },
       context,
     );
   printFindings(found.findings, context);

@@ -1,3 +1,4 @@
+import type { Environment } from '@/lib/core/cluster-environment';
 import { actorName } from '@/lib/core/format/actor-name';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
@@ -33,13 +34,13 @@ export const list: ClientCommand = async (name, { api, out }) => {
 async function namedCheck(
   name: string,
   { api, args = [] }: Context,
-): Promise<{ id: string; path: string; check: string; givesUp: Text }> {
-  const { id } = await api.cluster(name);
+): Promise<{ id: string; environment: Environment | undefined; path: string; check: string; givesUp: Text }> {
+  const { id, environment } = await api.cluster(name);
   const path = `/clusters/${id}/waivers`;
   const { checks } = await api.get<Waivers>(path);
   const [, wanted = ''] = args;
   const found = checks.find(({ check }) => check === wanted);
-  if (found) return { id, path, ...found };
+  if (found) return { id, environment, path, ...found };
   const names = checks.map(({ check }) => check);
   throw new UsageError({
     en: `${show(wanted)} is not a check that can be waived: give one of ${names.join(', ')}`,
@@ -49,14 +50,14 @@ async function namedCheck(
 
 export const add: ClientCommand = async (name, context) => {
   const { api, out, flags } = context;
-  const { id, path, check, givesUp } = await namedCheck(name, context);
+  const { id, environment, path, check, givesUp } = await namedCheck(name, context);
   out.progress({
     en: `With a waiver of the check “${check}”: ${givesUp.en}`,
     zh: `豁免“${check}”检查后：${givesUp.zh}`,
   });
   if (!flags.yes && !flags.interactive)
     throw notConfirmed({ en: 'To waive the check, add: --yes', zh: '如需豁免，请添加：--yes' });
-  await askToContinue(context);
+  await askToContinue(context, environment);
   let view: Waivers;
   try {
     view = await api.post<Waivers>(path, { check });

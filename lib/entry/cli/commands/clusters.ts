@@ -167,6 +167,7 @@ export const clusterCommands: Command[] = [
     ],
     flags: [
       'name',
+      'environment',
       'node',
       'user',
       'password-file',

@@ -1,3 +1,4 @@
+import { clientLanguages } from '@/lib/core/clients/words';
 import type { Text } from '@/lib/core/text';
 import type { Flag } from '../commands/command';
 
@@ -5,6 +6,11 @@ import type { Flag } from '../commands/command';
 export const flagHelp: Record<Flag, Text & { value?: string }> = {
   json: { en: 'Print the result as JSON', zh: '以 JSON 输出结果' },
   lang: { value: 'en|zh', en: 'The language of the output', zh: '输出语言' },
+  code: {
+    value: clientLanguages.join('|'),
+    en: 'Print only the program in this language',
+    zh: '仅输出该语言的程序',
+  },
   out: { value: 'PATH', en: 'Write here instead of to standard output', zh: '写入该路径而非标准输出' },
   report: {
     value: 'FILE',
@@ -144,6 +150,11 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
     zh: 'DolphinDB 用户的密码文件',
   },
   repair: { en: 'Apply the proposed repairs to Deck’s records', zh: '按建议修正 Deck 中的记录' },
+  environment: {
+    value: 'NAME',
+    en: 'production, disaster-recovery, staging, test or development',
+    zh: 'production、disaster-recovery、staging、test 或 development',
+  },
   'own-accounts': {
     en: 'Administrators also query with their own accounts',
     zh: '管理员也使用各自的账号查询',
@@ -171,6 +182,11 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
   follow: { en: 'Keep printing new lines', zh: '持续输出新内容' },
   database: { value: 'PATH', en: 'A database, such as dfs://trades', zh: '数据库，如 dfs://trades' },
   table: { value: 'NAME', en: 'A table of the database', zh: '数据库中的表' },
+  access: {
+    value: 'CHOICE',
+    en: 'read-only or writer (default: no permissions)',
+    zh: 'read-only（只读）或 writer（读写），默认不授予任何权限',
+  },
   policy: { value: 'NAME', en: 'The backup policy', zh: '备份策略' },
   into: { value: 'NAME', en: 'Where to restore to', zh: '恢复目标' },
   'with-users': {

@@ -14,7 +14,7 @@ import { forNodes, ofMember } from '@/lib/inventory/hosts/node-address';
 import { changedImages, containerReport } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
 import { outsideEdits } from './compare';
-import { exportedSpec } from './export-spec';
+import { exportedSpec, namedHosts } from './export-spec';
 import { settingKey } from './fields';
 import { exportedOptions } from './options';
 import { ClusterFile, PASSWORD_VARIABLE } from './schema';
@@ -182,17 +182,13 @@ export async function exportCluster(
 ): Promise<{ file: ClusterFile; notes: Text[] }> {
   const cluster = await getCluster(id);
   const stored = await readStored(id);
-  const { name, installDir } = cluster;
-  // After a take-over, a host can be named after its address, which must appear only once.
-  const rename = cluster.spec.hosts.some((host) => host.name === host.address);
-  const spec = {
-    ...cluster.spec,
-    hosts: cluster.spec.hosts.map((host, at) => (rename ? { ...host, name: `P${at + 1}` } : host)),
-  };
+  const { name, environment, installDir } = cluster;
+  const spec = { ...cluster.spec, hosts: namedHosts(cluster) };
   const live = await liveNotes(cluster, stored);
   const image = imageInUse(stored);
   const file = ClusterFile.parse({
     name,
+    environment,
     package: image ? { image } : packageOf(stored),
     licence: stored.licence ? { sha256: stored.licence.sha256 } : undefined,
     adminPassword: { env: PASSWORD_VARIABLE },

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ClusterName } from '@/lib/cluster/records/schemas';
+import { ClusterEnvironment, ClusterName } from '@/lib/cluster/records/schemas';
 import { databaseRule, fingerprintRule } from '@/lib/core/input/patterns';
 import { expecting } from '@/lib/core/input/rule';
 import { LayoutFields } from '@/lib/core/topology/read-spec';
@@ -113,6 +113,9 @@ export type FilePolicy = z.infer<typeof Policy>;
 export const ClusterFile = z.strictObject({
   $schema: z.string().optional(),
   name: ClusterName.optional().describe('Identifies the cluster in Deck. Required unless you pass --name.'),
+  environment: ClusterEnvironment.optional().describe(
+    'Shown in the header, reviews and alerts. Without it, the stored one stays.',
+  ),
   package: Package.optional().describe('Default: the only ZIP package in Deck.'),
   licence: z
     .union([Word, z.strictObject({ file: Word }), z.strictObject({ sha256: Sha256 })])

@@ -34,6 +34,7 @@ writeFileSync(join(dir, 'enterprise'), licenceFile('enterprise'));
 const client = withClient();
 
 let file = `name: prod
+environment: staging
 package: ${zipOf(sandboxVersion)}
 adminPassword: {file: secret}
 ssh: {user: ddb, sudo: nopasswd, password: {file: secret}}
@@ -93,6 +94,18 @@ test('a dry run, a low role and a fault in a later step change nothing', async (
   const taken = `${edited}extraNodes: [{alias: more, role: computenode, host: P1, port: 8800}]`;
   expect((await apply(3, CONFIRMED, taken)).said).toContain('8800');
   expect(await db().auditEntry.count()).toBe(before);
+});
+
+test('the environment is deployed, changed by an administrator, exported, and kept without its key', async () => {
+  const edited = file.replace('staging', 'production');
+  expect((await apply(0, { 'dry-run': true }, edited)).said).toMatch(
+    /Plan for prod \[staging\].*environment: staging → production/s,
+  );
+  expect((await apply(3, {}, edited, 'operator')).said).toContain('APPLY-ROLE');
+  expect((await apply(0, {}, edited)).runs).toEqual([]);
+  edit('environment: staging\n', '');
+  expect((await apply(0)).said).toContain('nothing was left to change');
+  expect((await exportCluster(await clusterId(), true)).file.environment).toBe('production');
 });
 
 test('parameters that are saved but not loaded get their restart', async () => {

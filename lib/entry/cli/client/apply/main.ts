@@ -40,11 +40,11 @@ const jsonOf = ({ plan, applied }: Report): object => ({
   applied,
 });
 
-async function perform(step: Step, job: Job): Promise<Outcome> {
+async function perform(step: Step, { environment }: Plan, job: Job): Promise<Outcome> {
   const { id, context } = job;
   const { operation, input, path } = step;
   if (path) {
-    await askToContinue(context);
+    await askToContinue(context, environment);
     const requestId = await context.api.post(path, input).then(
       () => undefined,
       (error: unknown) => {
@@ -157,7 +157,7 @@ async function converge(job: Job, report: Report): Promise<Outcome | undefined> 
     if (done.has(key)) throw noEffect(step);
     done.add(key);
     out.progress(`\n== ${out.t(step.title)}`);
-    const outcome = await perform(step, job);
+    const outcome = await perform(step, plan, job);
     if (outcome.exitCode !== EXIT.ok) return outcome;
     report.applied.push({ operation: step.operation, runId: outcome.run?.id });
   }

@@ -1,4 +1,5 @@
 import type { RequestSummary } from '@/lib/change-control/schemas';
+import type { Environment } from '@/lib/core/cluster-environment';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Draft } from '@/lib/entry/api/requests/drafts';
 import type { Review } from '@/lib/entry/api/requests/operation-schemas';
@@ -6,6 +7,7 @@ import type { Change, Changes } from '@/lib/operations/apply/schemas';
 import { wantedHosts } from '../../cluster-file/logins';
 import type { Context } from '../context';
 import { type Artifact, locate, type Stored } from '../deploy/artifacts';
+import { environmentDifferences } from '../deploy/compare';
 import type { Wanted } from '../deploy/wanted';
 import { findHosts } from '../ensure-hosts';
 import { policySteps } from './policies';
@@ -19,6 +21,8 @@ export interface Step extends Change {
 export interface Plan extends Omit<Changes, 'changes'> {
   steps: Step[];
   role: string;
+  /** The stored one, or else the file's. */
+  environment: Environment | undefined;
 }
 
 /** A file and its deployed cluster. */
@@ -82,7 +86,16 @@ export async function planOf({ wanted, id, context }: Job): Promise<Plan> {
       change.input && plan.role !== 'administrator' ? { ...change.input, password } : change.input;
     return [...first, { ...change, input, dependent: change.dependent || first.length > 0 }];
   });
-  return { ...plan, steps: [...steps, ...last] };
+  const path = `/clusters/${id}/environment`;
+  const stored = (await context.api.get<{ environment: Environment | null }>(path)).environment ?? undefined;
+  const labelling = environmentDifferences(wanted, stored).map((difference) => ({
+    operation: 'environment',
+    title: { en: 'Set the environment', zh: '设置环境' },
+    path,
+    input: { environment: file.environment },
+    differences: [difference],
+  }));
+  return { ...plan, environment: stored ?? file.environment, steps: [...steps, ...last, ...labelling] };
 }
 
 /** Returns the request that an earlier command may have made for this step, so that a repeat makes no second one. */

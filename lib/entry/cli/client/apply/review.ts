@@ -1,3 +1,4 @@
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import { quote } from '@/lib/core/commands/quote';
 import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
@@ -29,8 +30,8 @@ export function requirePossible({ findings, steps, role }: Plan, { wanted: { sou
     throw blocked(linesOf(errors, ({ field }) => (field ? source.at(field) : source.file), context));
   if (role === 'administrator' || context.flags['dry-run'] || !steps.some(({ path }) => path)) return;
   const error = new AppError('APPLY-ROLE', {
-    en: 'Only an administrator can change backup policies and schedules.',
-    zh: '只有管理员才能修改备份策略和备份计划。',
+    en: 'Only an administrator can change backup policies, schedules and the environment.',
+    zh: '只有管理员才能修改备份策略、备份计划和环境。',
     remedy: {
       en: 'Use an administrator’s token, or undo those edits.',
       zh: '请使用管理员令牌，或撤销这些修改。',
@@ -39,8 +40,9 @@ export function requirePossible({ findings, steps, role }: Plan, { wanted: { sou
   throw failure(error, EXIT.rejected);
 }
 
-export function printPlan({ steps }: Plan, { wanted: { name }, context: { out } }: Job): void {
-  out.line({ en: `Plan for ${name}:`, zh: `${name} 的变更计划：` });
+export function printPlan({ steps, environment }: Plan, { wanted: { name }, context: { out } }: Job): void {
+  const { en, zh } = withEnvironment(name, environment);
+  out.line({ en: `Plan for ${en}:`, zh: `${zh} 的变更计划：` });
   const none = out.t({ en: 'none', zh: '（无）' });
   for (const [index, { title, differences }] of steps.entries()) {
     out.line(`${index + 1}. ${out.t(title)}`);

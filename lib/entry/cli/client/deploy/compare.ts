@@ -1,4 +1,5 @@
 import { NOT_IN_EFFECT } from '@/lib/cluster/revisions/compare';
+import type { Environment } from '@/lib/core/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
 import { type Remedy, targetsOf } from '@/lib/core/text';
@@ -26,6 +27,12 @@ async function artifactDifferences(
   if (omitted) return [];
   const stored = (await api.list<Stored>(`/${kind}s`)).find((each) => each.id === id);
   return stored && matches(stored) ? [] : [{ field: kind, wanted: label, actual: stored && labelOf(stored) }];
+}
+
+/** A file without the key leaves the stored environment alone. */
+export function environmentDifferences({ file }: Wanted, actual: Environment | undefined): Difference[] {
+  const wanted = file.environment;
+  return wanted && wanted !== actual ? [{ field: 'environment', wanted, actual }] : [];
 }
 
 async function hostDifferences(
@@ -60,6 +67,7 @@ export async function compare(wanted: Wanted, id: string, context: Context): Pro
     options: wanted.file.options,
   });
   const differences = [
+    ...environmentDifferences(wanted, draft.environment),
     ...(await artifactDifferences(wanted.package, draft.packageId, context)),
     ...(await artifactDifferences(wanted.licence, draft.licenceId, context)),
     ...(await hostDifferences(wanted, draft, context)),

@@ -1,4 +1,5 @@
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Draft } from '@/lib/entry/api/requests/drafts';
 import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
@@ -97,10 +98,10 @@ export async function showPlan(
   const included = pack.image
     ? { en: 'the image’s own', zh: '镜像自带' }
     : { en: 'the package’s own', zh: '安装包自带' };
-  const { options } = checked.file;
+  const { options, environment = existing?.environment } = checked.file;
   const declined = Object.entries(options ?? {}).flatMap(([option, on]) => (on ? [] : [option]));
   out.table([
-    [{ en: 'Name', zh: '名称' }, name],
+    [{ en: 'Name', zh: '名称' }, withEnvironment(name, environment)],
     [{ en: 'Package', zh: '安装包' }, pack.label],
     [{ en: 'Licence', zh: '授权许可' }, licence.label || included],
     [{ en: 'Directory', zh: '安装目录' }, installDir],
@@ -124,6 +125,7 @@ export async function showPlan(
   if (flags['dry-run']) for (const line of warnings) out.progress(line);
   return {
     name,
+    environment,
     package: pack.label,
     licence: licence.label,
     installDir,
@@ -151,6 +153,7 @@ export async function storeDraft(
     existing ?? (await api.post<Draft>('/clusters', { name, hostIds, standalone: isStandalone(spec) }));
   await api.post(`/clusters/${draft.id}/draft`, {
     revision: draft.revision,
+    environment: checked.file.environment,
     spec,
     fit,
     installDir,

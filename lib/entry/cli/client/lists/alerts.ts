@@ -1,4 +1,5 @@
 import { severityNames } from '@/lib/alerts/words';
+import { withEnvironment } from '@/lib/core/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { Alert } from '@/lib/entry/api/requests/alerts';
 import type { Cluster } from '@/lib/entry/api/requests/clusters';
@@ -11,7 +12,9 @@ function stateOf({ clearedAt, acknowledgedAt }: Alert): Text {
   return acknowledgedAt ? { en: 'acknowledged', zh: '已确认' } : { en: 'open', zh: '未恢复' };
 }
 
-export const alerts: ClientCommand = listCommand<Alert & { clusterName: string | null }>({
+export const alerts: ClientCommand = listCommand<
+  Alert & { clusterName: string | null } & Pick<Cluster, 'environment'>
+>({
   key: 'alerts',
   async read({ api, cluster, all, most }) {
     const found = await api.list<Alert>(
@@ -20,14 +23,14 @@ export const alerts: ClientCommand = listCommand<Alert & { clusterName: string |
       most,
     );
     const clusters = cluster ? [cluster] : await api.list<Cluster>('/clusters');
-    return found.map((alert) => ({
-      ...alert,
-      clusterName: clusters.find(({ id }) => id === alert.clusterId)?.name ?? null,
-    }));
+    return found.map((alert) => {
+      const { name = null, environment } = clusters.find(({ id }) => id === alert.clusterId) ?? {};
+      return { ...alert, clusterName: name, environment };
+    });
   },
   columns: [
     ['ID', ({ id }) => id],
-    [CLUSTER, ({ clusterName }) => clusterName],
+    [CLUSTER, ({ clusterName, environment }) => clusterName && withEnvironment(clusterName, environment)],
     [{ en: 'SEVERITY', zh: '级别' }, ({ severity }) => severityNames[severity]],
     [STATE, stateOf],
     [{ en: 'RAISED', zh: '触发时间' }, ({ raisedAt }) => timeOf(raisedAt)],

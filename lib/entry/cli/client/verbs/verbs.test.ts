@@ -234,3 +234,10 @@ test('change-address takes pairs of a host and its address', async () => {
   const odd = await run(changeAddress, ['P1', '10.0.1.1', 'P2'], { flags });
   expect(odd).toMatchObject({ posts: [], result: { message: expect.stringContaining('P2') } });
 });
+
+test('the review and each prompt name the environment', async () => {
+  const review = { environment: 'production', findings: [hazard] };
+  const { printed } = await run(rollback, [], { review, typed: 'y\nlab\n' });
+  for (const part of [' [PRODUCTION]\n', '[PRODUCTION] Accept this risk?', '[PRODUCTION] > '])
+    expect(printed).toContain(part);
+});

@@ -1,9 +1,12 @@
 import { notFound, redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
+import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentButton } from '@/components/cluster/environment-button';
 import { DeleteCluster } from '@/components/operations/cluster-actions/delete-cluster';
 import { DestroyButton } from '@/components/operations/cluster-actions/destroy-button';
 import { destroyWords } from '@/components/operations/cluster-actions/words';
 import { StepsNav } from '@/components/operations/deploy/steps-nav';
+import { HostNames } from '@/components/ui/host-names';
 import { Notice } from '@/components/ui/notice';
 import { PageHeader } from '@/components/ui/panel';
 import { lintDraft } from '@/lib/cluster/records/lint-draft';
@@ -66,13 +69,20 @@ export async function WizardFrame({ params, slug, why, shownRun, body: Body }: P
   return (
     <div className="mx-auto max-w-[90rem]">
       <PageHeader
-        title={cluster.name}
+        title={
+          <>
+            {cluster.name} <EnvironmentBadge environment={cluster.environment} />
+          </>
+        }
         lead={t({
           en: `Step ${index + 1} of ${wizardSteps.length}: ${step.title.en}`,
           zh: `第 ${index + 1} 步（共 ${wizardSteps.length} 步）：${step.title.zh}`,
         })}
         actions={
           <>
+            {role === 'administrator' ? (
+              <EnvironmentButton clusterId={clusterId} environment={cluster.environment} />
+            ) : null}
             {mayDestroy ? (
               <DestroyButton clusterId={clusterId} kind="destroy" label={destroyWords.destroy} look="quiet" />
             ) : null}
@@ -101,7 +111,7 @@ export async function WizardFrame({ params, slug, why, shownRun, body: Body }: P
                 {t(isStandalone(cluster.spec) ? standaloneHelp[slug] : why)}
               </p>
             ) : null}
-            {body}
+            <HostNames hosts={cluster.hostList}>{body}</HostNames>
           </div>
         </div>
       </div>

@@ -1,0 +1,18 @@
+'use client';
+
+import type { ComponentProps, ReactNode } from 'react';
+import { SelectField } from '@/components/ui/field';
+import { WordOptions } from '@/components/ui/word-options';
+import { environmentWords } from '@/lib/core/cluster-environment';
+import { useT } from '@/lib/core/i18n/client';
+
+/** Its value is empty while no environment is set. */
+export function EnvironmentField(props: Omit<ComponentProps<typeof SelectField>, 'label'>): ReactNode {
+  const t = useT();
+  return (
+    <SelectField label={{ en: 'Environment', zh: '环境' }} {...props}>
+      <option value="">{t({ en: 'Not set', zh: '未设置' })}</option>
+      <WordOptions words={environmentWords} />
+    </SelectField>
+  );
+}
