@@ -9,6 +9,7 @@ import { useLiveStore } from '@/components/monitoring/status/live-provider';
 import type { LiveStore } from '@/components/monitoring/status/store';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { useStart } from '@/components/operations/review/use-start';
+import { MarkedDialogs } from '@/components/ui/dialog';
 import { TextField } from '@/components/ui/field';
 import { AppError } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
@@ -193,4 +194,16 @@ test('a resume that is held back shows its review, which can be checked again wi
   await expect.poll(() => router.push.mock.calls).toEqual([['/runs/r1']]);
   expect(sent.map(({ name }) => name)).toEqual(['resumeFromPage', 'reviewResume', 'resumeFromPage']);
   await expect.poll(() => screen.queryByRole('dialog')).toBeNull();
+});
+
+test('the title names the environment of the review’s cluster, not that of the page', async () => {
+  const reviewOperation = { ...reviewOf('Risky.'), environment: 'production' };
+  show(
+    <MarkedDialogs mark="Test">
+      <Rebuild />
+    </MarkedDialogs>,
+    { reviewOperation },
+  );
+  const title = await screen.findByRole('heading', { name: /Production/ }, slowly);
+  expect(title.textContent).toBe('Rebuild the host Production');
 });

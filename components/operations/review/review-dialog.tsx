@@ -72,20 +72,35 @@ const withoutEvidence = (review: ControlledReview, rules: string[] = []): Contro
   }),
 });
 
+type FrameProps = Pick<ReviewProps<unknown>, 'frame' | 'title' | 'onClose'> &
+  Pick<ControlledReview, 'environment'> & { children: ReactNode };
+
+/** Shows the environment of the review's cluster, which is not always the page's. */
+function MarkedFrame({ frame: Frame = Dialog, environment, title, ...rest }: FrameProps): ReactNode {
+  const mark = environment && <EnvironmentBadge environment={environment} />;
+  return (
+    <MarkedDialogs mark={mark}>
+      <Frame
+        open
+        wide
+        {...rest}
+        title={
+          mark && Frame !== Dialog ? (
+            <>
+              {title} {mark}
+            </>
+          ) : (
+            title
+          )
+        }
+      />
+    </MarkedDialogs>
+  );
+}
+
 /** Shows a review's findings and plan, collects the confirmation and starts the run. Mount it to open it. */
 export default function ReviewDialog<Shown>(props: ReviewProps<Shown> & Reviewed): ReactNode {
-  const {
-    clusterId,
-    request,
-    title,
-    verb,
-    danger,
-    fix,
-    children,
-    onNote,
-    onClose,
-    frame: Frame = Dialog,
-  } = props;
+  const { clusterId, request, title, verb, danger, fix, children, onNote, onClose } = props;
   const t = useT();
   const { known, error, check, form, verdict, ...review } = useReview(props);
   const { terms, consent } = form.values;
@@ -119,70 +134,53 @@ export default function ReviewDialog<Shown>(props: ReviewProps<Shown> & Reviewed
       );
     },
   };
-  // The review's cluster is not always the one of the page.
-  const mark = known?.environment && <EnvironmentBadge environment={known.environment} />;
   return (
-    <MarkedDialogs mark={mark}>
-      <Frame
-        open
-        wide
-        onClose={onClose}
-        title={
-          props.frame && mark ? (
-            <>
-              {title} {mark}
-            </>
-          ) : (
-            title
-          )
-        }
-      >
-        <Form form={review.binding} onSubmit={() => why || form.send()}>
-          {typeof props.form === 'function' ? props.form(shown) : props.form}
-          <ErrorNotice error={error} />
-          {review.isChecking ? (
-            <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
-          ) : null}
-          <ReviewBody
-            review={seen}
-            ticks={asking}
-            controls={controls}
-            danger={danger}
-            details={props.details?.(shown)}
-            tools={asking && props.tools}
+    <MarkedFrame frame={props.frame} environment={known?.environment} onClose={onClose} title={title}>
+      <Form form={review.binding} onSubmit={() => why || form.send()}>
+        {typeof props.form === 'function' ? props.form(shown) : props.form}
+        <ErrorNotice error={error} />
+        {review.isChecking ? (
+          <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
+        ) : null}
+        <ReviewBody
+          review={seen}
+          ticks={asking}
+          controls={controls}
+          danger={danger}
+          details={props.details?.(shown)}
+          tools={asking && props.tools}
+        >
+          {shown ? children?.(shown) : null}
+        </ReviewBody>
+        <ReviewFooter
+          onClose={onClose}
+          error={isListed ? { code: refusal.code, text: notStarted } : refusal}
+          asking={asking}
+          timing={asking && verdict && { form, control: seen.control, verdict }}
+          // The run that the user is starting is no reason to check again.
+          outdated={
+            seen && (
+              <div hidden={form.busy} className="empty:hidden">
+                <OutdatedReview
+                  key={review.answeredAt}
+                  clusterId={clusterId}
+                  isStale={review.isStale}
+                  onCheck={check}
+                />
+              </div>
+            )
+          }
+        >
+          <Button
+            type="submit"
+            kind={danger || risksData || isDestructive(known?.summary) ? 'danger' : 'primary'}
+            busy={form.busy}
+            blocked={why && t(why)}
           >
-            {shown ? children?.(shown) : null}
-          </ReviewBody>
-          <ReviewFooter
-            onClose={onClose}
-            error={isListed ? { code: refusal.code, text: notStarted } : refusal}
-            asking={asking}
-            timing={asking && verdict && { form, control: seen.control, verdict }}
-            // The run that the user is starting is no reason to check again.
-            outdated={
-              seen && (
-                <div hidden={form.busy} className="empty:hidden">
-                  <OutdatedReview
-                    key={review.answeredAt}
-                    clusterId={clusterId}
-                    isStale={review.isStale}
-                    onCheck={check}
-                  />
-                </div>
-              )
-            }
-          >
-            <Button
-              type="submit"
-              kind={danger || risksData || isDestructive(known?.summary) ? 'danger' : 'primary'}
-              busy={form.busy}
-              blocked={why && t(why)}
-            >
-              {t(label)}
-            </Button>
-          </ReviewFooter>
-        </Form>
-      </Frame>
-    </MarkedDialogs>
+            {t(label)}
+          </Button>
+        </ReviewFooter>
+      </Form>
+    </MarkedFrame>
   );
 }

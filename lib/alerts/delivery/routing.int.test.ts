@@ -13,6 +13,7 @@ import { coverageGaps, coverageOf } from '../channels/coverage';
 import { heldChannels } from '../channels/held-channels';
 import type { AlertKind } from '../checks/list';
 import { acknowledgeAlert } from '../incidents/acknowledge';
+import { findIncidents } from '../incidents/queries';
 import { storeEvents } from '../incidents/store';
 import { queueLimits } from '../rules/rules';
 import { createSilence } from '../rules/silences';
@@ -202,4 +203,21 @@ test('a cluster’s own limit applies at once, only to it, and until it is remov
   expect((await queueLimits(prod)).percent).toBe(80);
   await expect(set('disk-low', 500)).rejects.toMatchObject({ code: 'ALERT-LIMIT' });
   await expect(set('node-down', 5)).rejects.toMatchObject({ code: 'ALERT-LIMIT' });
+});
+
+test('a webhook and the Alerts page get the environment of a cluster that has one', async () => {
+  await createChannel(input(), anna);
+  const { name } = await db().cluster.update({ where: { id: prod }, data: { environment: 'production' } });
+  await raise(prod, 'd1');
+  await raise(lab, 'd2');
+  await deliverDue(minute(0));
+  const { subject, alerts } = JSON.parse(sink.posted[0].body);
+  expect(subject).toContain(`${name} [PRODUCTION]`);
+  for (const rows of [alerts, await findIncidents({}, 10)])
+    expect(rows.map(({ cluster }) => cluster)).toEqual(
+      expect.arrayContaining([
+        { id: prod, name, environment: 'production' },
+        { id: lab, name: expect.any(String) },
+      ]),
+    );
 });

@@ -1,4 +1,5 @@
 import { destroyStates } from '@/lib/cluster/records/destroyed';
+import { environmentMark } from '@/lib/core/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Cluster, Status } from '@/lib/entry/api/requests/clusters';
@@ -80,8 +81,18 @@ const clusterColumns: Column<Cluster>[] = [
   [{ en: 'HEALTH', zh: '健康状况' }, badgeOf],
 ];
 
+const environmentColumn: Column<Cluster> = [
+  { en: 'ENVIRONMENT', zh: '环境' },
+  ({ environment }) => environment && environmentMark(environment),
+];
+
 const printClusters = (clusters: Cluster[], { out }: Context): void =>
-  out.table(rowsOf(clusterColumns, clusters));
+  out.table(
+    rowsOf(
+      [...clusterColumns, ...(clusters.some(environmentColumn[1]) ? [environmentColumn] : [])],
+      clusters,
+    ),
+  );
 
 type Reason = Status['reasons'][number] & { name: string };
 
@@ -125,14 +136,13 @@ function stateWord({ health, slow, peersReach }: Status['nodes'][number]): Text 
   return slow ? { en: 'slow', zh: '响应慢' } : healthWords[health];
 }
 
-function printNodes({ nodes, problems }: Status, { out }: Context): void {
+export function printNodes({ nodes, problems }: Status, { out }: Context): void {
   const note = ({ absence, evidence, restartFor }: Status['nodes'][number]) =>
     (absence && absenceWords[absence]) ??
     evidence ??
     (restartFor
       ? { en: `restart needed for revision ${restartFor}`, zh: `修订 ${restartFor} 需重启后生效` }
       : '');
-  out.line('');
   out.table([
     [
       { en: 'NODE', zh: '节点' },
@@ -182,6 +192,7 @@ async function printStatus(argument: string, context: Context): Promise<number> 
     const { nodes, ...health } = await api.get<Status>(`/clusters/${cluster.id}/status`);
     printAnswers([{ ...cluster, health }], context);
     printClusters([{ ...cluster, health }], context);
+    out.line('');
     printNodes({ ...health, nodes }, context);
     await printOutages(cluster, nodes, context);
     out.result({ cluster: { ...cluster, health }, nodes });
