@@ -3,11 +3,14 @@
 import type { ReactNode } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { useRequestForm } from '@/components/form/use-request-form';
-import { CheckboxField, TextField } from '@/components/ui/field';
+import { CheckboxField, FieldGroup, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
+import { Radios } from '@/components/ui/radios';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
+import { type Preset, presetWords } from '@/lib/workspace/accounts/presets';
 import type { AccountRef } from '@/lib/workspace/accounts/types';
+import { DatabaseChoice } from './database-choice';
 
 export const nameHelp = {
   en: 'Up to 30 letters, digits, dashes or underscores, starting with a letter.',
@@ -22,6 +25,18 @@ const password = {
   },
 };
 
+const accessWords = { none: { en: 'None: grant permissions later', zh: '无：稍后再授权' }, ...presetWords };
+
+interface NewValues {
+  name: string;
+  password: string;
+  isAdmin: boolean;
+  groups: string[];
+  access: Preset | 'none';
+  scope: 'all' | 'chosen';
+  databases: string[];
+}
+
 type Props = AccountRef & { done: () => void };
 
 /** Form for a new cluster account. */
@@ -30,11 +45,25 @@ export function AddAccount({
   groups,
   done,
 }: Omit<Props, 'name'> & { groups: string[] }): ReactNode {
+  const values: NewValues = {
+    name: '',
+    password: '',
+    isAdmin: false,
+    groups: [],
+    access: 'none',
+    scope: 'all',
+    databases: [],
+  };
   const form = useRequestForm('createAccount', {
-    values: { clusterId, name: '', password: '', isAdmin: false, groups: [] },
+    values,
+    input: ({ access, scope, databases, ...account }: NewValues) => ({
+      clusterId,
+      ...account,
+      ...(access !== 'none' && { access, ...(scope === 'chosen' && { databases }) }),
+    }),
     done,
-    success: { en: 'Account added.', zh: '已添加账户。' },
   });
+  const { access, scope, databases } = form.values;
   return (
     <ActionForm form={form} verb={{ en: 'Add account', zh: '添加账户' }}>
       <TextField
@@ -45,6 +74,22 @@ export function AddAccount({
         help={nameHelp}
       />
       <NewPasswordField {...form.field('password')} {...password} required />
+      <FieldGroup {...form.group('access')} label={{ en: 'Access', zh: '访问权限' }}>
+        <Radios
+          name="access"
+          words={accessWords}
+          value={access}
+          onChange={(access) => form.set({ access })}
+        />
+      </FieldGroup>
+      {access === 'none' ? null : (
+        <DatabaseChoice
+          {...form.group('databases')}
+          clusterId={clusterId}
+          chosen={scope === 'chosen' ? databases : undefined}
+          onChange={(chosen) => form.set(chosen ? { scope: 'chosen', databases: chosen } : { scope: 'all' })}
+        />
+      )}
       <CheckboxField {...form.box('isAdmin')} label={{ en: 'Cluster administrator', zh: '集群管理员' }} />
       {/* A ticked group may have been deleted since. */}
       {[...new Set([...groups, ...form.values.groups])].map((group) => (

@@ -4,6 +4,8 @@ import { useState } from 'react';
 import { useRequest } from '@/components/form/use-request';
 import { Pending } from '@/components/operations/configure/pending';
 import { Dialog } from '@/components/ui/dialog';
+import { Link } from '@/components/ui/link';
+import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { AccessPanel } from './access-panel';
 import { AddAccount, ResetPassword } from './account-forms';
@@ -27,6 +29,7 @@ interface Props {
 export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
   const t = useT();
   const [adding, setAdding] = useState(false);
+  const [hasAdded, setHasAdded] = useState(false);
   const [resetting, setResetting] = useState<string>();
   const [ending, setEnding] = useState<Ending>();
   const [entitling, setEntitling] = useState<string>();
@@ -45,11 +48,22 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
   };
   return (
     <div className="flex flex-col gap-3">
+      {hasAdded ? (
+        <Notice kind="ok">
+          {t({ en: 'Account added. ', zh: '已添加账户。' })}
+          <Link className="underline" href={`/clusters/${clusterId}#connect`}>
+            {t({ en: 'Get the addresses and client code', zh: '查看连接地址和客户端代码' })}
+          </Link>
+        </Notice>
+      ) : null}
       <LocksPanel clusterId={clusterId} mayChange={mayChange} {...data} />
       <AccountsTable
         accounts={data.accounts}
         mayChange={mayChange}
-        onAdd={() => setAdding(true)}
+        onAdd={() => {
+          setHasAdded(false);
+          setAdding(true);
+        }}
         onRights={setEntitling}
         onLimits={setLimiting}
         onReset={setResetting}
@@ -58,7 +72,14 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
       <GroupsPanel clusterId={clusterId} mayChange={mayChange} {...data} onRights={setEntitling} />
       {data.accounts.length > 0 ? <AccessPanel clusterId={clusterId} {...data} /> : null}
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add account', zh: '添加账户' })}>
-        <AddAccount clusterId={clusterId} groups={data.groups.map(({ name }) => name)} done={close} />
+        <AddAccount
+          clusterId={clusterId}
+          groups={data.groups.map(({ name }) => name)}
+          done={() => {
+            close();
+            setHasAdded(true);
+          }}
+        />
       </Dialog>
       <Dialog
         open={entitled !== undefined}

@@ -1,5 +1,9 @@
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { processesOf } from '@/e2e/support/hosts';
+import { closeAfter } from '@/lib/core/async/closing';
+import type { RoleName } from '@/lib/core/roles';
+import { runClient } from '@/lib/entry/cli/client/main';
+import { readArguments } from '@/lib/entry/cli/commands/arguments';
 import { checkNow } from '@/lib/health/check-now';
 import { verdictMetricsText } from '@/lib/health/metrics';
 import { statusHub } from '@/lib/monitoring/status/hub';
@@ -7,7 +11,9 @@ import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/in
 import { ClusterPoller } from '@/lib/monitoring/status/poller';
 import { db } from '@/lib/platform/db/client';
 import { saveClusterNodesConfigs } from '@/lib/protocols/dolphindb/cluster-config';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import { addToken } from '@/lib/testing/access/api';
+import { withClient } from '@/lib/testing/client-context';
 import { apply, changeOf, groupLines, id, leader, view, withDeployed } from '@/lib/testing/configured';
 import { withNode } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
@@ -18,6 +24,7 @@ import { handleApi } from './handle';
 let token: string;
 
 withDeployed(sandboxSpec({ dataNodes: 3 }));
+const client = withClient();
 beforeAll(async () => {
   await db().user.create({ data: { id: 'ci', name: 'ci', email: 'ci', role: 'administrator' } });
   token = await addToken('ci', 'administrator', null);
@@ -63,6 +70,90 @@ test('a script manages DolphinDB accounts and groups', async () => {
   await api('/account-groups/desk/delete', {});
   await api('/accounts/trader/delete', {});
   expect(await trader()).toBeUndefined();
+});
+
+async function deck(line: string, role: RoleName = 'administrator'): Promise<{ code: number; text: string }> {
+  const env = { ...client({}, role).env, DECK_ACCOUNT_PASSWORD: 'Garnet-4711' };
+  for (const [key, value] of Object.entries(env)) vi.stubEnv(key, value);
+  const { words, flags } = readArguments(line.replace('CLUSTER', id).split(' '));
+  let text = '';
+  const spies = [process.stdout, process.stderr].map((stream) =>
+    vi.spyOn(stream, 'write').mockImplementation((chunk) => {
+      text += chunk;
+      return true;
+    }),
+  );
+  const code = await runClient(words, flags, 'en').finally(() => {
+    for (const spy of spies) spy.mockRestore();
+    vi.unstubAllEnvs();
+  });
+  return { code, text };
+}
+
+test('“deck accounts” adds readers and writers, who can do that and no more', async () => {
+  const asAdmin = (script: string) => withNode(8802, (session) => session.run(script));
+  const newTable = (path: string, name: string) =>
+    `database("${path}").createPartitionedTable(table(1..2 as id), "${name}", "id")`;
+  const newDatabase = (path: string) => `database("${path}", VALUE, 1..2); ${newTable(path, 't')}`;
+  /** Returns what the user can do in a database. */
+  async function abilities(user: string, path: string, table = 't'): Promise<string[]> {
+    const scripts = {
+      read: `select * from loadTable("${path}", "${table}")`,
+      write: `loadTable("${path}", "${table}").append!(table(1..2 as id))`,
+      create: newTable(path, 'own'),
+      drop: `dropTable(database("${path}"), "${table}")`,
+    };
+    return closeAfter(await openSession({ host: addresses[0], port: 8802 }), async (session) => {
+      await session.login(user, 'Garnet-4711');
+      const able: string[] = [];
+      for (const [what, script] of Object.entries(scripts))
+        await session.run(script).then(
+          () => able.push(what),
+          (error) => expect(JSON.stringify(error.detail)).toMatch(/Not granted|NoPrivilege/),
+        );
+      return able;
+    });
+  }
+  await asAdmin(newDatabase('dfs://a'));
+  onTestFinished(async () => void (await asAdmin('dropDatabase("dfs://a"); dropDatabase("dfs://b")')));
+  const added = await deck('accounts add CLUSTER reader --access read-only --note T-1');
+  expect(added).toMatchObject({ code: 0, text: expect.stringMatching(/TABLE_READ \*[^]*deck connect /) });
+  await deck('accounts add CLUSTER writer --access writer');
+  await deck('accounts add CLUSTER loader --access writer --database dfs://a');
+  await asAdmin(`${newDatabase('dfs://b')}; ${newTable('dfs://a', 'later')}`);
+  expect(await abilities('reader', 'dfs://b')).toEqual(['read']);
+  expect(await abilities('writer', 'dfs://b')).toEqual(['read', 'write']);
+  expect(await abilities('loader', 'dfs://a', 'later')).toEqual(['read', 'write']);
+  expect(await abilities('loader', 'dfs://b')).toEqual([]);
+  const entries = await db().auditEntry.findMany({ where: { action: 'account.create' } });
+  expect(entries.map(({ details }) => details)).toContainEqual(
+    expect.objectContaining({ account: 'reader', granted: ['TABLE_READ *'], note: 'T-1' }),
+  );
+  expect(JSON.stringify(entries) + added.text).not.toContain('Garnet');
+
+  expect((await deck('accounts grant CLUSTER loader read-only', 'operator')).code).toBe(3);
+  const partly = await deck('accounts grant CLUSTER loader read-only --database dfs://c --database dfs://b');
+  expect(partly).toMatchObject({ code: 3, text: expect.stringContaining('Not done: DB_READ dfs://c') });
+  expect(await abilities('loader', 'dfs://b')).toEqual(['read']);
+  await deck('accounts revoke CLUSTER loader DB_WRITE --database dfs://a');
+  expect(await abilities('loader', 'dfs://a')).toEqual(['read']);
+  await api('/account-groups', { name: 'staff', members: ['loader'] });
+  await deck('accounts grant CLUSTER staff TABLE_READ --database dfs://a --table t');
+  expect(JSON.parse((await deck('accounts revoke CLUSTER loader writer --json')).text)).toMatchObject({
+    remaining: [{ from: 'staff', permission: 'TABLE_READ dfs://a/t' }],
+  });
+  expect(await abilities('loader', 'dfs://b')).toEqual([]);
+  expect(await deck('accounts revoke CLUSTER reader read-only --database dfs://a')).toMatchObject({
+    code: 3,
+    text: expect.stringContaining('reader still has TABLE_READ *'),
+  });
+
+  expect((await deck('accounts disable CLUSTER admin --yes')).text).toContain('ACCOUNT-OWN');
+  expect((await deck('accounts disable CLUSTER reader')).text).toContain('add: --yes');
+  expect(await abilities('reader', 'dfs://a')).toEqual(['read']);
+  expect((await deck('accounts disable CLUSTER reader --yes')).code).toBe(0);
+  await expect(abilities('reader', 'dfs://a')).rejects.toMatchObject({ code: 'DDB-AUTH' });
+  expect((await deck('accounts list CLUSTER', 'operator')).text).toMatch(/reader +disabled .*TABLE_READ \*/);
 });
 
 test('a script restores or adopts drift, and reverts a revision', async () => {

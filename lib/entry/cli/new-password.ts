@@ -7,7 +7,7 @@ import { readSecret } from './client/secret-source';
 import { askHidden } from './hidden-prompt';
 
 /** Reads the password from a pipe, or asks for it twice without echo. */
-async function readPassword(locale: Locale): Promise<string> {
+export async function readPassword(locale: Locale): Promise<string> {
   if (!process.stdin.isTTY) return (await text(process.stdin)).replace(/\r?\n$/, '');
   const prompts = [
     { en: 'New password: ', zh: '新密码：' },

@@ -1,12 +1,10 @@
 import 'server-only';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
-import { AppError } from '@/lib/core/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { accessTokens } from '@/lib/protocols/dolphindb/access-tokens';
 import {
   catalogSchemas,
   changeServerMembers,
-  createServerAccount,
   createServerGroup,
   deleteServerAccount,
   deleteServerGroup,
@@ -19,16 +17,15 @@ import { version } from '@/lib/protocols/dolphindb/nodes';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { accountStates } from './account-states';
-import { ASK, audited, change, requireOther } from './change';
+import { ASK, audited, change, ifFree, NO_RECORD, requireOther } from './change';
 import { limitsOn } from './limit-table';
 import { CATALOGS, rightsOn } from './rights';
 import { savedLimits, savedMembers, savedRights } from './saved';
-import { type AccountRef, BUILT_IN, type ClusterAccounts, type GroupInput, type NewAccount } from './types';
+import type { AccountRef, ClusterAccounts, GroupInput } from './types';
 
 export { changeRight } from './change-right';
+export { createAccount } from './create-account';
 export { disableAccount, resetAccountPassword } from './disable';
-
-const NO_RECORD = { state: undefined, lock: undefined };
 
 /**
  * Returns a cluster's accounts and groups from its leader. Throws NOT-FOUND, the errors of `consoleAccount`, and
@@ -66,30 +63,6 @@ export const holderOf = ({ clusterId, name }: AccountRef): ReturnType<typeof ser
 /** Returns the group with this name, if there is one. */
 async function groupNamed(session: DdbSession, name: string): Promise<ServerGroup | undefined> {
   return (await serverGroups(session, ASK)).find((group) => group.name === name);
-}
-
-/** Works on the leader, unless an account or group has the name. Permissions name both alike. */
-const ifFree = (
-  { clusterId, name }: AccountRef,
-  work: (session: DdbSession, own: string) => Promise<void>,
-): Promise<void> =>
-  onClusterLeader(clusterId, async (session, own) => {
-    if (name !== own && !BUILT_IN.has(name) && !(await serverHolder(session, name, ASK)))
-      return work(session, own);
-    const taken = {
-      en: `The cluster already has an account or group named ${name}.`,
-      zh: `集群中已有名为 ${name} 的账户或用户组。`,
-    };
-    const remedy = { en: 'Choose another name.', zh: '请换一个名称。' };
-    throw new AppError('ACCOUNT-NAME-TAKEN', { ...taken, remedy, fields: { name: taken } });
-  });
-
-/** Creates an account on a cluster. Throws like `accountsOf`, and ACCOUNT-NAME-TAKEN. */
-export function createAccount(input: NewAccount, actor: Actor): Promise<void> {
-  const { groups, isAdmin } = input;
-  return audited('account.create', { ...input, record: NO_RECORD, details: { isAdmin, groups } }, actor, () =>
-    ifFree(input, (session) => createServerAccount(session, input)),
-  );
 }
 
 /** Deletes a cluster account. Throws like `accountsOf`, and ACCOUNT-OWN for Deck's account. */

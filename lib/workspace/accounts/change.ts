@@ -10,12 +10,15 @@ import { failedWith } from '@/lib/platform/audit/failure';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
+import { serverHolder } from '@/lib/protocols/dolphindb/accounts';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { type DisabledRecord, writeRecord } from './disabled-record';
-import type { AccountRef } from './types';
+import { type AccountRef, BUILT_IN } from './types';
 
 /** The options of a call about accounts. */
 export const ASK = { timeoutMs: 10_000 };
+
+export const NO_RECORD = { state: undefined, lock: undefined };
 
 interface Change extends AccountRef {
   /** For the audit entry. They are read when the work has ended, so the work can add what it did. */
@@ -51,6 +54,22 @@ export function onAccount<T>(
     return work(session, own);
   });
 }
+
+/** Works on the leader, unless an account or group has the name. Permissions name both alike. */
+export const ifFree = (
+  { clusterId, name }: AccountRef,
+  work: (session: DdbSession, own: string) => Promise<void>,
+): Promise<void> =>
+  onClusterLeader(clusterId, async (session, own) => {
+    if (name !== own && !BUILT_IN.has(name) && !(await serverHolder(session, name, ASK)))
+      return work(session, own);
+    const taken = {
+      en: `The cluster already has an account or group named ${name}.`,
+      zh: `集群中已有名为 ${name} 的账户或用户组。`,
+    };
+    const remedy = { en: 'Choose another name.', zh: '请换一个名称。' };
+    throw new AppError('ACCOUNT-NAME-TAKEN', { ...taken, remedy, fields: { name: taken } });
+  });
 
 /** Makes a change, and audits it whether it succeeds or fails. Changes to one account take turns. */
 export function audited<T>(

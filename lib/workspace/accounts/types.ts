@@ -3,6 +3,7 @@ import { expecting } from '@/lib/core/input/rule';
 import type { Text } from '@/lib/core/text';
 import type { CatalogSchema, ServerAccount, ServerGroup } from '@/lib/protocols/dolphindb/accounts';
 import { LIMITS, type LimitName } from './limit-table';
+import { PRESETS } from './presets';
 import { type RightName, rights } from './rights';
 
 export type { AccountRight } from '@/lib/protocols/dolphindb/accounts';
@@ -153,6 +154,18 @@ export const NewAccount = z.object({
   password,
   isAdmin: z.boolean(),
   groups: z.array(z.string().max(100)).max(100),
+  access: z
+    .enum(PRESETS)
+    .optional()
+    .describe(
+      'read-only reads present and future tables, and writer also changes their rows. Omit it for no permissions.',
+    ),
+  databases: z
+    .array(z.string().max(500))
+    .min(1)
+    .max(100)
+    .optional()
+    .describe('Limits `access` to these databases, such as dfs://trades. Omit it for all.'),
 });
 export type NewAccount = z.infer<typeof NewAccount>;
 

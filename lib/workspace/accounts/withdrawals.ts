@@ -32,6 +32,8 @@ interface Details extends Partial<Pick<AccessChange, 'account' | 'how' | 'right'
   revokedTokens?: string[];
   isAdmin?: boolean;
   groups?: string[];
+  /** A new account's permissions, each as `RIGHT object`. */
+  granted?: string[];
   members?: string[];
   /** Earlier releases recorded only the members that remained. */
   removed?: string[];
@@ -39,7 +41,7 @@ interface Details extends Partial<Pick<AccessChange, 'account' | 'how' | 'right'
 
 /** Returns what a successful entry gave and took. */
 function accessIn(action: string, name: string, details: Details): Omit<AccessChange, 'at'>[] {
-  const { how, right, object, isAdmin, groups = [], members = [], removed = ['*'] } = details;
+  const { how, right, object, isAdmin, groups = [], granted = [], members = [], removed = ['*'] } = details;
   const change =
     (how: AccessChange['how']) =>
     (account: string, right: string, object = '*') => ({ account, right, object, how });
@@ -53,6 +55,7 @@ function accessIn(action: string, name: string, details: Details): Omit<AccessCh
       return [
         ...(isAdmin ? [give(name, 'ADMIN')] : []),
         ...groups.map((group) => give(name, 'MEMBER', group)),
+        ...granted.map((line) => give(name, line.replace(/ .*/s, ''), line.replace(/^\S+ /, ''))),
       ];
     case 'account.delete':
       return [take(name, '*')];

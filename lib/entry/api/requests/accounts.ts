@@ -124,9 +124,12 @@ export const accounts = {
     ...write,
     path: accountsPath,
     summary: 'Create a DolphinDB account',
+    description:
+      'After ACCOUNT-PARTLY-GRANTED the account exists: grant the missing permissions instead of repeating the request.',
     audit: 'account.create',
     input: NewAccount,
-    run: createAccount,
+    output: Done.extend(Verified.shape),
+    run: async (account, actor) => ({ done: true as const, ...(await createAccount(account, actor)) }),
   }),
   resetAccountPassword: request({
     ...write,

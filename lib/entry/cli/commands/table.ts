@@ -1,8 +1,12 @@
+import { accountCommands } from './accounts';
 import { clusterCommands } from './clusters';
 import type { Command } from './command';
+import { connectCommand } from './connect';
 import { listCommands } from './lists';
 import { localCommands } from './local';
+import { nodeCommands } from './nodes';
 import { operationCommands } from './operations';
+import { queryCommand } from './query';
 import { serverCommands } from './server';
 import { verbCommands } from './verbs';
 import { waiverCommands } from './waivers';
@@ -10,8 +14,12 @@ import { waiverCommands } from './waivers';
 export const commands: Command[] = [
   ...clusterCommands,
   ...listCommands,
+  connectCommand,
+  queryCommand,
   ...verbCommands,
+  ...nodeCommands,
   ...operationCommands,
+  ...accountCommands,
   ...waiverCommands,
   ...localCommands,
   ...serverCommands,

@@ -144,6 +144,13 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
     en: 'One node’s HOST:PORT or alias, if the hosts run several clusters',
     zh: '主机上有多个集群时，用某个节点的 HOST:PORT 或别名指定',
   },
+  role: { value: 'datanode|computenode|controller', en: 'The role of a node', zh: '节点类型' },
+  zone: { value: 'ZONE', en: 'The zone of a node', zh: '节点所属的 zone' },
+  'compute-group': { value: 'GROUP', en: 'The group of a compute node', zh: '计算节点所属的计算组' },
+  rehearse: {
+    en: 'Run every step, then return to the single controller',
+    zh: '执行全部步骤后恢复为单控制节点',
+  },
   'password-file': {
     value: 'FILE',
     en: 'A file with the DolphinDB user’s password',
@@ -183,9 +190,9 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
   database: { value: 'PATH', en: 'A database, such as dfs://trades', zh: '数据库，如 dfs://trades' },
   table: { value: 'NAME', en: 'A table of the database', zh: '数据库中的表' },
   access: {
-    value: 'CHOICE',
-    en: 'read-only or writer (default: no permissions)',
-    zh: 'read-only（只读）或 writer（读写），默认不授予任何权限',
+    value: 'read-only|writer',
+    en: 'What the account may do with tables (default: nothing)',
+    zh: '账户对数据表的权限：只读或读写（默认无权限）',
   },
   policy: { value: 'NAME', en: 'The backup policy', zh: '备份策略' },
   into: { value: 'NAME', en: 'Where to restore to', zh: '恢复目标' },
@@ -194,6 +201,8 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
     zh: '同时恢复集群中缺少的用户、权限和函数视图',
   },
   limit: { value: 'N', en: 'Show at most this many entries', zh: '最多显示的条数' },
+  file: { value: 'FILE', en: 'Read the script from this file', zh: '从该文件读取脚本' },
+  csv: { en: 'Print the result as CSV', zh: '以 CSV 格式输出结果' },
   lines: { value: 'N', en: 'How many lines to show (default: 100)', zh: '显示的行数（默认 100）' },
   level: { value: 'debug|info|warning|error', en: 'Show this level and above', zh: '显示该级别及以上的日志' },
   kind: {

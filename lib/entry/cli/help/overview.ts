@@ -5,7 +5,19 @@ const FEATURED: [Text, string[]][] = [
   [{ en: 'Get started:', zh: '入门：' }, ['login', 'init', 'deploy', 'take-over']],
   [
     { en: 'Look:', zh: '查看：' },
-    ['status', 'logs', 'queries', 'alerts', 'runs', 'clusters', 'hosts', 'packages', 'audit'],
+    [
+      'status',
+      'connect',
+      'logs',
+      'query',
+      'queries',
+      'alerts',
+      'runs',
+      'clusters',
+      'hosts',
+      'packages',
+      'audit',
+    ],
   ],
   [
     { en: 'Operate:', zh: '运维：' },
@@ -13,10 +25,12 @@ const FEATURED: [Text, string[]][] = [
       'start',
       'stop',
       'restart',
+      'nodes',
       'upgrade',
       'rollback',
       'backups',
       'config',
+      'accounts',
       'apply',
       'maintenance',
       'requests',
@@ -26,7 +40,9 @@ const FEATURED: [Text, string[]][] = [
 ];
 
 const NOUNS: Record<string, Text> = {
+  accounts: { en: 'DolphinDB accounts', zh: 'DolphinDB 账户' },
   alerts: { en: 'Alerts', zh: '告警' },
+  nodes: { en: 'Nodes', zh: '节点' },
   runs: { en: 'Runs', zh: '任务' },
   backups: { en: 'Table backups', zh: '库表备份' },
   config: { en: 'Config files', zh: '配置文件' },
