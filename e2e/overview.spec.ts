@@ -16,7 +16,7 @@ const row = (page: Page, alias: string): Locator =>
 const cell = (page: Page, alias: string, column: string): Locator =>
   row(page, alias).locator(`[data-column=${column}]`);
 
-const hostRow = (page: Page, name: string): Locator => page.locator(`[data-host=${name}]`);
+const hostRow = (page: Page, name: string): Locator => page.locator(`[data-host="${name}"]`);
 
 async function deployed(page: Page, clusterId: string): Promise<void> {
   await signIn(page);
@@ -107,9 +107,9 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
   await test.step('filters by text, role and state', async () => {
     await page.getByLabel('Filter nodes by text').fill(`data ${hosts[1]}`);
     await expect(page.locator('[data-row]')).toHaveCount(1);
-    await page.getByLabel('Filter nodes by text').fill('P3');
+    await page.getByLabel('Filter nodes by text').fill(hosts[2]);
     await expect(page.locator('[data-row]')).toHaveCount(4);
-    await expect(page.locator('[data-host]')).toHaveText([/^P3/]);
+    await expect(page.locator('[data-host]')).toContainText([hosts[2]]);
     await page.getByLabel('Filter nodes by text').fill('');
     await page.getByRole('button', { name: /^Controller/ }).click();
     await expect(row(page, 'controller1')).toHaveCount(0);
@@ -168,9 +168,9 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     await expect(page.getByText('Updated just now')).toBeVisible();
     await expect(page.locator('[data-host]')).toHaveCount(0);
     await page.getByRole('button', { name: 'Sorted by Node' }).click();
-    await expect(page.locator('[data-host]')).toHaveText([/^P1/, /^P2/, /^P3/]);
+    await expect(page.locator('[data-host]')).toContainText(hosts.slice(0, 3));
     await expect(row(page, 'agent1')).toHaveCount(0);
-    await expect(hostRow(page, 'P1').getByText('4/4 up')).toBeVisible();
+    await expect(hostRow(page, hosts[0]).getByText('4/4 up')).toBeVisible();
     await expect(page.getByRole('meter', { name: 'Disk' })).toHaveCount(3);
     await expect(page.getByRole('meter', { name: 'Memory' })).toHaveCount(3);
     await expect(page.getByText('leader', { exact: true })).toHaveCount(1);
@@ -186,7 +186,8 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     await signIn(page, viewer);
     await page.goto('/clusters');
     const line = page.getByRole('row').filter({ hasText: 'market-data' });
-    await expect(line).toContainText('3 of 3');
+    await expect(line.getByText('running', { exact: true })).toBeVisible();
+    await expect(line.locator('a[href$="#free-space"]')).toHaveText(/^\d+%$/);
     await line.getByRole('link', { name: 'market-data' }).click();
     await expect(row(page, 'datanode1')).toContainText('running');
     await expect(page.getByRole('grid').getByRole('checkbox')).toHaveCount(0);
@@ -219,7 +220,7 @@ test('the overview reports a dead node with evidence, announces a new leader, an
     const problem = page.getByRole('list', { name: 'Incidents' }).getByRole('listitem').first();
     await expect(problem).toContainText(/datanode2 died at \d\d:.*[Ii]ts log shows no shutdown/);
     expect(await problem.locator('p').evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
-    await expect(hostRow(page, 'P2')).toContainText('3/4 up');
+    await expect(hostRow(page, hosts[1])).toContainText('3/4 up');
     await expect(
       page.getByRole('region', { name: 'Next step' }).getByRole('button', { name: 'Start datanode2…' }),
     ).toBeVisible();

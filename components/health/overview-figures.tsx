@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
-import { backupWords } from '@/components/table-backups/backup/verdict-badge';
 import { type Tone, ToneIcon } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
@@ -14,6 +13,7 @@ import type { Health } from '@/lib/health/types';
 import { diskUsage, usageTone } from '@/lib/monitoring/overview/usage';
 import type { Answers } from '@/lib/state/answers';
 import { toleranceWords } from '@/lib/state/service-words';
+import { backupWords } from '@/lib/table-backups/policies/verdict-words';
 import { Headline, serviceGround } from './answers/headline';
 import { healthTones } from './tones';
 

@@ -1,4 +1,5 @@
 // The figures at the top of Overview that do not come from the live status.
+import type { DriftReport } from '@/lib/cluster/revisions/types';
 import { counted, type Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ReplicaReport } from '@/lib/operations/replicas/health/types';
@@ -6,7 +7,7 @@ import { isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
 import type { Protection } from '@/lib/table-backups/policies/state';
 import { worstOf } from '@/lib/table-backups/policies/verdict';
-import type { AreaState, BackupFigure, ReplicaFigure } from './types';
+import type { AreaState, BackupFigure, Health, ReplicaFigure } from './types';
 
 const NOT_CHECKED: Text = { en: 'Not checked', zh: '未检查' };
 
@@ -64,6 +65,15 @@ export function backupFigure(
     last: times.length === 0 ? { en: 'None', zh: '无' } : { en: 'Incomplete', zh: '不完整' },
     verdict,
   };
+}
+
+/** A comparison that could not read every file does not show that there is no drift. */
+export function configFigure(
+  { restartMarks, drift }: { restartMarks: unknown[]; drift?: string[] },
+  { problems }: Pick<DriftReport, 'problems'>,
+): Health['figures']['config'] {
+  const isKnown = drift && (drift.length > 0 || problems.length === 0);
+  return { restarts: restartMarks.length, drift: isKnown ? drift.length : null };
 }
 
 /** Returns the versions of the running nodes, oldest first, or undefined if they all run the same. */

@@ -1,6 +1,6 @@
 // How the console and `deck status` keep Health's entries apart. Pure.
 import { counted, type Text } from '@/lib/core/text';
-import type { HealthEntry, HealthSummary } from './types';
+import { type HealthEntry, type HealthSummary, type HealthVerdict, verdicts } from './types';
 import { levelWords, verdictWords } from './words';
 
 /** In the order of display. */
@@ -29,7 +29,7 @@ export function groupOf({ level, accepted, nature }: Member): GroupName {
 }
 
 /** Whether nobody has accepted this critical risk, and no incident explains it. */
-export const isCriticalRisk = (entry: HealthEntry): boolean =>
+export const isCriticalRisk = (entry: Member & Pick<HealthEntry, 'incident'>): boolean =>
   groupOf(entry) === 'risk' && entry.level === 'critical' && !entry.incident;
 
 /** Returns the groups that have entries. The title of the risks counts the critical ones. */
@@ -44,6 +44,10 @@ export function grouped<E extends Member>(all: E[]): Group<E>[] {
     return entries.length > 0 ? { name, title, entries } : [];
   });
 }
+
+/** Returns 0 for a healthy cluster, and more for a worse badge. */
+export const severityOf = (current: HealthVerdict = 'unknown'): number =>
+  verdicts.length - 1 - verdicts.indexOf(current);
 
 /** Returns what stands beside the badge, so that "Healthy" hides neither risks nor missing checks. */
 export function besideBadge({

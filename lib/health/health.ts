@@ -6,26 +6,26 @@ import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { statusHub } from '@/lib/monitoring/status/hub';
-import { statusSummaries } from '@/lib/monitoring/status/status';
+import { statusOf } from '@/lib/monitoring/status/status';
 import { containerReport } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
 import { expiresIn, memoryInput, sharedValue } from '@/lib/platform/db/shared-value';
 import { databaseFault } from '@/lib/platform/db/write-check';
 import { pauseOf } from '@/lib/protocols/dolphindb/scan-budget';
 import { assess, type Risk } from './assess';
+import { attentionOf } from './attention';
 import { type HealthFacts, readHealthFacts } from './facts';
-import { backupFigure, mixedVersions, replicaFigure } from './figures';
+import { backupFigure, configFigure, mixedVersions, replicaFigure } from './figures';
 import { isCriticalRisk } from './groups';
 import { liveState } from './live-state';
 import { memoryOf } from './memory';
 import type { Source } from './problem';
 import { allSources } from './sources/all';
-import type { Health, HealthSummary, Level } from './types';
+import type { Attention, Health, HealthSummary, Level } from './types';
 
 /** Metrics and the clock change all the time. A verdict follows them after this long per listed cluster. */
 const METRICS_MS = 1000;
 const EXPIRES_MS = 3 * 60_000;
-const BUDGET_MS = 300;
 
 /** Returns the last results. A failed attempt takes precedence over an older result. */
 export function sourcesOf(facts: HealthFacts): Source {
@@ -60,7 +60,14 @@ export async function healthOf(clusterId: string, now = Date.now(), access?: Acc
   const area = health.areas.find((each) => each.area === 'replicas');
   const replicas = replicaFigure(scene.state, scene.facts.replicas, area);
   const versions = mixedVersions(scene.state);
-  return { ...health, clusterName: scene.state.name, answers, versions, figures: { replicas, backup } };
+  const config = configFigure(scene.facts, facts.drift);
+  return {
+    ...health,
+    clusterName: scene.state.name,
+    answers,
+    versions,
+    figures: { replicas, backup, config },
+  };
 }
 
 const warn =
@@ -72,7 +79,8 @@ const warn =
 export const healthIfKnown = (clusterId: string, access?: Access): Promise<Health | undefined> =>
   healthOf(clusterId, Date.now(), access).catch(warn(clusterId));
 
-interface Kept extends Pick<Health, 'entries' | 'answers'> {
+export interface Kept extends Pick<Health, 'entries' | 'answers'> {
+  attention: Omit<Attention, 'incidents'>;
   summary: HealthSummary;
 }
 
@@ -87,16 +95,16 @@ const verdictOf = sharedValue('verdict', async (clusterId): Promise<Kept> => {
   memoryInput(() => memoryOf(clusterId).checksEnded);
   memoryInput(() => databaseFault()?.code);
   expiresIn(EXPIRES_MS);
-  const { verdict, current, risks, counts, at, figures, versions, entries, answers } =
-    await healthOf(clusterId);
+  const health = await healthOf(clusterId);
+  const { verdict, current, risks, counts, at, versions, entries, answers } = health;
   return {
+    attention: attentionOf(health, statusOf(clusterId)?.nodes ?? []),
     summary: {
       clusterId,
       verdict,
       current,
       risks,
       counts,
-      backups: figures.backup.verdict,
       versions,
       at,
       ...(entries.some(isCriticalRisk) && { hasCriticalRisk: true }),
@@ -145,13 +153,4 @@ export async function recentHealth(ids: string[], budgetMs: number): Promise<Kep
   }
   for (const each of all) listed().set(each.id, each);
   return all.flatMap(({ kept }) => kept ?? []);
-}
-
-/** Returns the verdicts of the clusters that a user sees, as far as a page can wait for them. */
-export async function verdictsFor(access: Access, clusterId?: string): Promise<HealthSummary[]> {
-  const ids = statusSummaries(access).flatMap(({ clusterId: id }) => ((clusterId ?? id) === id ? id : []));
-  return (await recentHealth(ids, BUDGET_MS)).map(({ summary, answers: { service } }) => ({
-    ...summary,
-    answers: { service },
-  }));
 }

@@ -83,6 +83,21 @@ export interface AreaState {
   at?: number;
 }
 
+/** What a list of clusters shows beside each verdict. */
+export interface Attention {
+  cause?: Text | undefined;
+  /** The fullest one. `share` is from 0 to 1. */
+  disk?: { alias: string; share: number } | undefined;
+  /** It has either an ISO time or the reason why there is none. */
+  backup: { at?: string | undefined; missing?: Text | undefined; verdict?: BackupVerdict | undefined };
+  /** The number of nodes that wait for a restart. */
+  restarts: number;
+  /** The number of entries that differ. Null until Deck has compared them all. */
+  drift: number | null;
+  /** Those that were open at any time in the last seven days. */
+  incidents: number;
+}
+
 export interface HealthSummary {
   clusterId: string;
   /** Ignores accepted risks. */
@@ -94,8 +109,8 @@ export interface HealthSummary {
   /** One of them is critical. Only for the console's badges. */
   hasCriticalRisk?: true;
   counts: Record<Level | 'accepted', number>;
-  /** The state of the least protected database. Only in lists of clusters. */
-  backups?: BackupVerdict;
+  /** Only in lists of clusters. */
+  attention?: Attention;
   /** The versions of the running nodes, oldest first. Absent unless they differ. */
   versions?: string[] | undefined;
   /** Only for the console's badges. */
@@ -124,7 +139,7 @@ export interface BackupFigure {
 }
 
 export interface Health extends Assessment {
-  figures: { replicas: ReplicaFigure; backup: BackupFigure };
+  figures: { replicas: ReplicaFigure; backup: BackupFigure; config: Pick<Attention, 'restarts' | 'drift'> };
   clusterName: string;
   answers: Answers;
 }

@@ -1,5 +1,5 @@
 import { counted, type Text } from '@/lib/core/text';
-import type { Area, HealthSummary, HealthVerdict, Level } from './types';
+import type { Area, Attention, HealthSummary, HealthVerdict, Level } from './types';
 
 export const verdictWords: Record<HealthVerdict, Text> = {
   critical: { en: 'Critical', zh: '严重' },
@@ -33,6 +33,19 @@ export const areaWords: Record<Area, Text> = {
   notifications: { en: 'Alert channels', zh: '告警通知' },
   runs: { en: 'Runs', zh: '任务' },
 };
+
+/** Returns what a cluster's configuration needs, each with the page where one acts. */
+export function configWords({ restarts, drift }: Attention): { text: Text; page: string; isDue: boolean }[] {
+  const restart = { en: `${counted(restarts, 'node')} to restart`, zh: `${restarts} 个节点待重启` };
+  const due = [
+    ...(restarts > 0 ? [{ text: restart, page: 'config/revisions', isDue: true }] : []),
+    ...(drift
+      ? [{ text: { en: `drift (${drift})`, zh: `${drift} 项漂移` }, page: 'config/drift', isDue: true }]
+      : []),
+  ];
+  const calm = drift === null ? { en: 'not checked', zh: '未检查' } : { en: 'no drift', zh: '无漂移' };
+  return due.length > 0 ? due : [{ text: calm, page: 'config/drift', isDue: false }];
+}
 
 /** Such as "1 critical problem, 2 warnings". */
 export function countWords({ counts }: Pick<HealthSummary, 'counts'>): Text {

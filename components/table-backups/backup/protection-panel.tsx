@@ -12,8 +12,9 @@ import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
 import type { OffsiteCondition } from '@/lib/table-backups/policies/tables';
+import { backupWords } from '@/lib/table-backups/policies/verdict-words';
 import type { DatabaseRow, ProtectionView } from '@/lib/table-backups/policies/view';
-import { backupWords, VerdictBadge } from './verdict-badge';
+import { VerdictBadge } from './verdict-badge';
 
 const offsiteStates: Record<OffsiteCondition, [Tone, Text]> = {
   damaged: ['failed', { en: 'damaged', zh: '已损坏' }],

@@ -12,6 +12,7 @@ const row = (name: string, running: number | undefined, more = {}, alerts = 0) =
     alerts,
     severity: 0,
     risks: 0,
+    hasCriticalRisk: false,
     ...rowCondition(running === undefined ? undefined : summary),
   };
 };
@@ -48,6 +49,14 @@ test('what is broken now decides the order and the filter, and risks only break 
   const shown = (only) => arrangeFleet(fleet, '', only).map(({ name }) => name);
   expect(shown(false)).toEqual(['failing', 'stopped', 'risky', 'sound']);
   expect(shown(true)).toEqual(['failing', 'stopped']);
+});
+
+test('one critical risk outweighs many lesser ones', () => {
+  const fleet = [
+    { ...row('many', 6), risks: 9 },
+    { ...row('grave', 6), risks: 1, hasCriticalRisk: true },
+  ];
+  expect(arrangeFleet(fleet, '', false).map(({ name }) => name)).toEqual(['grave', 'many']);
 });
 
 test('a standalone server has no quorum to lose', () => {

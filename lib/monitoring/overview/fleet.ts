@@ -1,4 +1,3 @@
-import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { CONDITIONS, type Condition } from '@/lib/state/condition';
 
@@ -7,10 +6,6 @@ export interface ClusterCondition {
   /** Nodes that are not running. */
   down: number;
 }
-
-/** False for a standalone server, which has no leader or quorum to show. */
-export const hasControllers = ({ counts }: StatusSummary): boolean =>
-  capabilitiesOf({ nodes: Object.keys(counts).map((role) => ({ role })) }).controllers;
 
 export const rowCondition = (summary: StatusSummary | undefined): ClusterCondition => ({
   state: summary?.condition ?? 'unseen',
@@ -24,6 +19,7 @@ export interface FleetRow extends ClusterCondition {
   /** Of what is broken now: 0 for nothing, and higher for a worse badge. */
   severity: number;
   risks: number;
+  hasCriticalRisk: boolean;
 }
 
 const hasProblems = ({ state, severity }: FleetRow): boolean => state !== 'running' || severity > 0;
@@ -41,6 +37,7 @@ export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyPr
         CONDITIONS.indexOf(a.state) - CONDITIONS.indexOf(b.state) ||
         b.down - a.down ||
         b.alerts - a.alerts ||
+        Number(b.hasCriticalRisk) - Number(a.hasCriticalRisk) ||
         b.risks - a.risks,
     );
 }

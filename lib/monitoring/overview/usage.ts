@@ -43,7 +43,7 @@ export function diskUsage(nodes: NodeStatus[]): (Usage & { alias: string }) | un
   return disks.sort((a, b) => b.share - a.share)[0];
 }
 
-export function usageTone({ share }: Usage): 'running' | 'attention' | 'failed' {
+export function usageTone({ share }: Pick<Usage, 'share'>): 'running' | 'attention' | 'failed' {
   if (share >= 0.95) return 'failed';
   return share >= 0.85 ? 'attention' : 'running';
 }

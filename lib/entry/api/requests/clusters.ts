@@ -1,11 +1,14 @@
 import 'server-only';
 import { z } from 'zod';
 import { answersFor } from '@/lib/alerts/incidents/answers';
+import { openAlertCounts } from '@/lib/alerts/incidents/queries';
 import { listClusters } from '@/lib/cluster/records/queries';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import type { Access } from '@/lib/core/access';
+import { ENVIRONMENTS } from '@/lib/core/cluster-environment';
 import { AppError } from '@/lib/core/errors';
-import { healthIfKnown, recentHealth } from '@/lib/health/health';
+import { fleetRows } from '@/lib/health/fleet';
+import { healthIfKnown } from '@/lib/health/health';
 import { type Health as Assessed, levels, verdicts } from '@/lib/health/types';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { countsAsRunning, liveState } from '@/lib/monitoring/status/live-state';
@@ -15,6 +18,7 @@ import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { conditionOf, isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
 import { Answers, publishedAnswers } from '../answers';
+import { Attention } from '../attention';
 import { requireDeployed } from '../existing-cluster';
 import { Paging, pageList, pageOf } from '../paging';
 import { request } from '../request';
@@ -69,6 +73,7 @@ const Cluster = named(
   z.object({
     id: z.string(),
     name: z.string(),
+    environment: z.enum(ENVIRONMENTS).optional(),
     deployed: z.boolean().describe('False for a draft or a destroyed cluster.'),
     destroyed: z
       .enum(['partial', 'aside', 'deleted'])
@@ -82,6 +87,7 @@ const Cluster = named(
     health: Health.nullable().describe(
       'Null if the cluster is not deployed yet, or if Deck has not polled its status yet.',
     ),
+    attention: Attention.optional().describe('Only in the list, for a cluster that has a verdict.'),
   }),
 );
 export type Cluster = z.infer<typeof Cluster>;
@@ -235,13 +241,20 @@ export const clusters = {
       const clusters = (await listClusters(actor.access)).filter(({ name }) => name === (query.name ?? name));
       const page = pageList(clusters, query, ({ name }) => name);
       const ids = page.items.flatMap(({ id }) => (statusOf(id) ? id : []));
-      const recent = await recentHealth(ids, Number.POSITIVE_INFINITY);
-      const byId = new Map(
-        recent.map(({ summary, entries }) => [summary.clusterId, { ...summary, entries }]),
-      );
-      const items = page.items.map(async (each) =>
-        withHealth(each, await judged(byId.get(each.id), actor.access)),
-      );
+      const rows = await fleetRows(ids, Number.POSITIVE_INFINITY);
+      const byId = new Map(rows.map((row) => [row.summary.clusterId, row]));
+      const { incidents } = await openAlertCounts();
+      const items = page.items.map(async (each): Promise<Cluster> => {
+        const row = byId.get(each.id);
+        const status = statusOf(each.id);
+        const cluster = withHealth(
+          each,
+          await judged(row && { ...row.summary, entries: row.entries }, actor.access),
+        );
+        if (!row || !status) return cluster;
+        const live = { condition: conditionOf(liveState(status)), openIncidents: incidents?.[each.id] ?? 0 };
+        return { ...cluster, attention: { ...row.attention, ...live } };
+      });
       return { ...page, items: await Promise.all(items) };
     },
   }),

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { verdictsFor } from '@/lib/health/health';
+import { verdictsFor } from '@/lib/health/fleet';
 import { closeDirectories } from '@/lib/health/open-directories';
 import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks';
 import { areas, type HealthView, levels, verdicts } from '@/lib/health/types';
@@ -100,6 +100,7 @@ export const health = {
     method: 'GET',
     role: 'viewer',
     on: 'any',
+    subjects: ['health', 'config', 'backups', 'alerts'],
     input: z.object({ only: z.string().max(60).optional() }),
     run: ({ only }, { access }) => verdictsFor(access, only),
   }),

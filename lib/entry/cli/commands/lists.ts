@@ -139,8 +139,11 @@ export const listCommands: Command[] = [
     load: async () => (await import('../client/queries')).queries,
   },
   list('clusters', {
-    summary: { en: 'List clusters with their state and version', zh: '列出集群及其状态和版本' },
-    load: async () => (await import('../client/lists/inventory')).clusters,
+    summary: {
+      en: 'List clusters with what needs attention, worst first',
+      zh: '列出集群及需要关注的事项，最严重的在前',
+    },
+    load: async () => (await import('../client/lists/clusters')).clusters,
   }),
   list('hosts', {
     summary: { en: 'List hosts with the result of their last check', zh: '列出主机及最近一次检查的结果' },

@@ -1,21 +1,9 @@
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
-import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { Host } from '@/lib/entry/api/requests/hosts';
 import type { Package } from '@/lib/entry/api/requests/packages';
 import type { ClientCommand } from '../context';
-import { clusterColumns } from '../status';
 import { listCommand, STATE, timeOf } from './list';
-
-export const clusters: ClientCommand = listCommand<Cluster>({
-  key: 'clusters',
-  read: async ({ api, cluster, most }) => (cluster ? [cluster] : api.list('/clusters', {}, most)),
-  columns: clusterColumns,
-  empty: {
-    en: 'There are no clusters that this token can see. To write the file for a new one: deck init',
-    zh: '没有该令牌可见的集群。生成新集群的集群文件：deck init',
-  },
-});
 
 function hostState({ unreachable, lastError, checkedAt, findings }: Host): Text {
   if (unreachable) return { en: 'unreachable', zh: '无法连接' };
