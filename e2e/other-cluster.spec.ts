@@ -128,6 +128,7 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
       ['reviewDriftAdoption'],
       ['adoptDrift', { shown: [] }],
       ['reviewDriftRestore'],
+      ['reviewPromotion', { sourceClusterId: solo.id, parameters: [{ role: 'datanode', name: 'none' }] }],
       ['createCompatibilityReport'],
       ['stopWork', { node: 'datanode1', kind: 'session', id: '1' }],
       ['createAccount', { name: 'eve', password: 'Pw-123456', isAdmin: false, groups: [] }],

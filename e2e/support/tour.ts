@@ -27,6 +27,7 @@ export const clusterPages = [
   '/config/revisions/compare?from=1&to=1',
   '/config/drift',
   '/config/findings',
+  '/config/compare',
   '/logs?nodes=controller1,agent2',
   '/licence',
   '/services',

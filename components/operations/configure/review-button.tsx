@@ -1,6 +1,6 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { post } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
@@ -14,7 +14,7 @@ import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
 import { useConfig } from './config-provider';
 
 /** The requests that fetch a change which replaces the pending edits. */
-type Name = 'reviewRevert' | 'reviewDriftAdoption' | 'reviewDriftRestore';
+type Name = 'reviewRevert' | 'reviewDriftAdoption' | 'reviewDriftRestore' | 'reviewPromotion';
 
 interface Props<N extends Name> {
   name: N;
@@ -27,17 +27,27 @@ interface Props<N extends Name> {
   /** Its answer leaves the pending edits alone. */
   keepsEdits?: boolean;
   quiet?: boolean;
+  /** The user has already asked for this on another page, so the button presses itself and then calls this. */
+  onArrival?: (() => void) | undefined;
   children: ReactNode;
 }
 
 /** A button that loads a complete change for review. Asks first if that would replace pending edits. */
 export function ReviewButton<N extends Name>(props: Props<N>) {
-  const { name, input, done, title, hint, keepsEdits, quiet, children } = props;
+  const { name, input, done, title, hint, keepsEdits, quiet, onArrival, children } = props;
   const t = useT();
   const { view, session } = useConfig();
   const [asking, setAsking] = useState(false);
   const { changes } = countChanges(session);
   const { run, busy, error, clear } = useAction<void, void>(async () => done(await post(name, input)));
+  const press = (): void => (changes > 0 && !keepsEdits ? setAsking(true) : run());
+  const hasArrived = useRef(false);
+  useEffect(() => {
+    if (!onArrival || !view || hasArrived.current) return;
+    hasArrived.current = true;
+    press();
+    onArrival();
+  });
   return (
     <>
       <Button
@@ -48,7 +58,7 @@ export function ReviewButton<N extends Name>(props: Props<N>) {
         blocked={
           !view && !keepsEdits && t({ en: 'The configuration has not loaded yet.', zh: '配置尚未加载。' })
         }
-        onClick={() => (changes > 0 && !keepsEdits ? setAsking(true) : run())}
+        onClick={press}
       >
         {children}
       </Button>

@@ -42,7 +42,7 @@ export const deckCommand = {
   request: (verb: 'approve' | 'withdraw', id: string, cluster: string) =>
     line('requests', verb, id, '--cluster', cluster),
   onCluster: (
-    name: 'status' | 'start' | 'rollback' | 'backups create' | 'backups list' | 'requests list',
+    name: 'status' | 'connect' | 'start' | 'rollback' | 'backups create' | 'backups list' | 'requests list',
     cluster: string,
   ) => line(...name.split(' '), cluster),
   firstBackup: (cluster: string, dir: string, node?: string) =>
@@ -50,9 +50,10 @@ export const deckCommand = {
   logs: (cluster: string, alias: string) => line('logs', cluster, alias),
   apply: (file: string) => line('apply', file),
   pullConfig: (dir: string, cluster: string) => line('config', 'pull', dir, '--cluster', cluster),
+  compareConfig: (cluster: string, other: string) => line('config', 'compare', cluster, other),
   takeOver: (location: string, cluster: string) => line('take-over', location, '--name', cluster),
   changeAddress: (cluster: string, host: string, address: string) =>
-    line('change-address', cluster, host, address),
+    line('nodes', 'set-address', cluster, host, address),
   resetPassword: (user: string) => line('reset-password', user),
   help: (...words: string[]) => line(...words, '--help'),
 } satisfies Record<string, (...values: never[]) => string>;

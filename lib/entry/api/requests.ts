@@ -10,6 +10,7 @@ import { changeControl } from './requests/change-control';
 import { channels } from './requests/channels';
 import { clusters } from './requests/clusters';
 import { config } from './requests/config';
+import { configCompare } from './requests/config-compare';
 import { configRepair } from './requests/config-repair';
 import { connect } from './requests/connect';
 import { connections } from './requests/connections';
@@ -34,6 +35,7 @@ import { query } from './requests/query';
 import { reports } from './requests/reports';
 import { runControl } from './requests/run-control';
 import { runs } from './requests/runs';
+import { scaling } from './requests/scaling';
 import { serverMove } from './requests/server-move';
 import { services } from './requests/services';
 import { settings } from './requests/settings';
@@ -77,11 +79,13 @@ const requests = {
   ...about(['clusters', 'runs'], clusterState),
   ...about(['clusters', 'config'], connect),
   ...about(['config'], config),
+  ...about(['config'], configCompare),
   ...about(['config'], configRepair),
   ...about(['runs'], operations),
   ...about(['runs'], runs),
   ...about(['runs'], runControl),
   ...about(['clusters'], services),
+  ...about(['clusters', 'hosts'], scaling),
   ...about(['clusters', 'runs'], maintenance),
   ...about(['alerts'], silences),
   ...about(['hosts'], hosts),

@@ -98,6 +98,11 @@ export const CLUSTER_SECTIONS: Section[] = [
         'history diff undo revert 历史 回退 撤销',
       ),
       page('/config/drift', { en: 'Drift', zh: '配置漂移' }, 'differences adopt 漂移 差异'),
+      page(
+        '/config/compare',
+        { en: 'Compare', zh: '集群对比' },
+        'promote clusters differences 比较 同步参数',
+      ),
       page('/plugins', { en: 'Plugins', zh: '插件' }, 'modules startup scripts install 模块 启动脚本'),
     ],
   },

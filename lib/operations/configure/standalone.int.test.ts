@@ -10,9 +10,11 @@ import { listRevisions, revertTo } from '@/lib/cluster/revisions/history';
 import { refreshRestartMarks, restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
+import { handleApi } from '@/lib/entry/api/handle';
 import { probeReadiness } from '@/lib/health/probes/readiness';
 import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';
+import { addToken } from '@/lib/testing/access/api';
 import { changeOf } from '@/lib/testing/configured';
 import { askNode } from '@/lib/testing/data';
 import { sandboxVersion } from '@/lib/testing/packages';
@@ -207,4 +209,44 @@ test('the audit log has the note and the values of a change', async () => {
     { action: 'run.create', details },
   ]);
   expect((await listRevisions(clusterId))[0]?.note).toBe('CHG-1');
+});
+
+test('a script compares two servers and promotes a parameter, with a role on both', async () => {
+  const otherId = await deployStandalone({ name: 'other', dir: '/opt/dolphindb/other', port: 8858 });
+  const otherFile = '/opt/dolphindb/other/server/dolphindb.cfg';
+  await onHost(0, `printf 'maxPubConnections=9\\nmetricsToken=Hush-1\\n' >> ${otherFile}`);
+  await onHost(0, `echo metricsToken=Hush-2 >> ${FILE}`);
+  await db().user.create({ data: { id: 'ci', name: 'ci', email: 'ci', role: 'operator' } });
+  const [operator, viewer, limited] = [
+    await addToken('ci', 'operator', [clusterId, otherId]),
+    await addToken('ci', 'viewer', null),
+    await addToken('ci', 'operator', [clusterId]),
+  ];
+  async function api(token: string, path: string, body?: object) {
+    const init = {
+      method: body ? 'POST' : 'GET',
+      headers: { authorization: `Bearer ${token}` },
+      body: JSON.stringify(body),
+    };
+    const text = await (
+      await handleApi(new Request(`http://deck/api/v1/clusters/solo/config/${path}`, init))
+    ).text();
+    expect(text).not.toContain('Hush');
+    return JSON.parse(text);
+  }
+  const compare = (token: string, source = 'other') => api(token, `compare?sourceClusterId=${source}`);
+  const names = async (token: string): Promise<string[]> =>
+    (await compare(token)).differences.map(({ name }: { name: string }) => name);
+  const promote = (token: string, name: string) =>
+    api(token, 'review-promote', { sourceClusterId: otherId, parameters: [{ role: 'single', name }] });
+  const before = await names(operator);
+  expect(before).toEqual(expect.arrayContaining(['maxPubConnections', 'metricsToken']));
+  expect(await names(viewer)).toEqual(before.filter((name) => name !== 'metricsToken'));
+  expect((await compare(limited, otherId)).error.code).toBe('NOT-FOUND');
+  expect((await promote(limited, 'maxPubConnections')).error.code).toBe('NOT-FOUND');
+  expect((await promote(viewer, 'maxPubConnections')).error.code).toBe('AUTH-FORBIDDEN');
+  expect((await promote(operator, 'metricsToken')).error.code).toBe('CONFIG-NOT-PROMOTED');
+  await apply({ clusterId, ...(await promote(operator, 'maxPubConnections')).input });
+  expect(await names(operator)).toEqual(before.filter((name) => name !== 'maxPubConnections'));
+  expect(await onHost(0, `cat ${FILE}`)).toContain('metricsToken=Hush-2');
 });

@@ -44,6 +44,7 @@ export const pageRules: Partial<Record<Rule, string[]>> = {
     'page /clusters/[clusterId]/backups/tables',
     'page /clusters/[clusterId]/config',
     'page /clusters/[clusterId]/config/[form]/runs/[runId]',
+    'page /clusters/[clusterId]/config/compare',
     'page /clusters/[clusterId]/config/controller',
     'page /clusters/[clusterId]/config/drift',
     'page /clusters/[clusterId]/config/findings',

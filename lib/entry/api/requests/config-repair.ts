@@ -20,7 +20,7 @@ import { requireReach } from '@/lib/operations/review/reach';
 import { type Caller, request } from '../request';
 import { Done, FileDiff, Finding } from '../schemas';
 
-const Change = ChangeInput.omit({ clusterId: true }).describe(
+export const Change = ChangeInput.omit({ clusterId: true }).describe(
   'Send this as the `input` of the operation `configure`.',
 );
 const Files = z.object({
@@ -33,7 +33,7 @@ const write = { method: 'POST', tag: 'Configuration', role: 'operator', exempt: 
 const preview = { ...write, exempt: 'reads' } as const;
 
 /** The language of a proposed change's note. */
-const localeOf = async ({ token }: Caller): Promise<Locale> => (token ? 'en' : getLocale());
+export const localeOf = async ({ token }: Caller): Promise<Locale> => (token ? 'en' : getLocale());
 
 export const configRepair = {
   /** Previews a change while the user types it. */

@@ -22,6 +22,7 @@ let reviewed: unknown;
 let dropResponses: number;
 let warning: object | undefined;
 let health: object;
+let compared: object;
 let dir: string;
 let connection: Flags;
 
@@ -42,6 +43,7 @@ function answer(url: string, key: unknown, body: string): object {
     }));
     return { ha: true, documents };
   }
+  if (url.endsWith('/clusters/c1/config/compare?sourceClusterId=c1')) return compared;
   if (url.includes('/operations?')) {
     const node = { type: 'object', properties: { port: { type: 'integer' }, alias: { type: 'string' } } };
     const input = { type: 'object', properties: { add: { type: 'array', items: node } } };
@@ -84,7 +86,7 @@ async function deck(line: string, flags: Flags = {}) {
   const spies = [process.stdout, process.stderr].map((stream) =>
     vi.spyOn(stream, 'write').mockImplementation(record),
   );
-  const words = line.startsWith('config') ? [...line.split(' '), dir] : line.split(' ');
+  const words = /^config \w+$/.test(line) ? [...line.split(' '), dir] : line.split(' ');
   const code = await runClient(words, { ...connection, ...flags }, 'en').finally(() => {
     for (const spy of spies) spy.mockRestore();
   });
@@ -123,6 +125,33 @@ test('diff ignores encodings, line endings and comments that the cluster cannot 
   texts['cluster.cfg'] = 'workerNum=8\n';
   await deck('config pull');
   expect(read('cluster.cfg')).toBe('# 调优\n\nworkerNum=8\n');
+});
+
+test('compare exits with 0 only if it has read both clusters and found no difference', async () => {
+  const line = 'config compare prod prod';
+  compared = { differences: [], problems: [], notes: [] };
+  expect(await deck(line)).toMatchObject({ code: 0, output: expect.stringContaining('no differences') });
+  compared = { ...compared, problems: [{ en: 'Cannot read it.', zh: '' }] };
+  expect(await deck(line)).toEqual({ code: 1, output: 'Cannot read it.\n' });
+  const target = [{ value: '4', nodes: ['a'] }, { nodes: ['b'] }];
+  const row = {
+    kind: 'parameter',
+    role: 'datanode',
+    name: 'workerNum',
+    source: [{ value: '8', nodes: ['c'] }],
+    target,
+  };
+  compared = { differences: [row], problems: [], notes: [] };
+  expect(await deck(line)).toMatchObject({
+    code: 1,
+    output: expect.stringMatching(/datanode +workerNum +8 +a: 4\n +b: not set\n/),
+  });
+  expect(JSON.parse((await deck(line, { json: true })).output)).toMatchObject(compared);
+});
+
+test('diff with another cluster points to compare', async () => {
+  write('deck-lock.json', JSON.stringify({ cluster: 'test', files: {} }));
+  await expect(deck('config diff', { cluster: 'prod' })).rejects.toThrow('deck config compare test prod');
 });
 
 test('a finding’s remedy is on a line of its own', async () => {

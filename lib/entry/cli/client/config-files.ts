@@ -123,8 +123,8 @@ export async function compare(
   const cluster = await api.cluster(flags.cluster ?? name);
   if (found && cluster.name !== found.cluster)
     throw new UsageError({
-      en: `${directory} holds the files of ${show(found.cluster)}, not of ${show(cluster.name)}`,
-      zh: `${directory} 中是 ${show(found.cluster)} 的文件，而不是 ${show(cluster.name)} 的`,
+      en: `${directory} holds the files of ${show(found.cluster)}, not of ${show(cluster.name)}: to compare the two clusters, run "${deckCommand.compareConfig(found.cluster, cluster.name)}"`,
+      zh: `${directory} 中是 ${show(found.cluster)} 的文件，而不是 ${show(cluster.name)} 的：如需对比两个集群，请执行“${deckCommand.compareConfig(found.cluster, cluster.name)}”`,
     });
   const lock = found ?? { cluster: cluster.name, files: {} };
   const { documents, ha } = await api.get<Config>(`/clusters/${cluster.id}/config?secrets=hidden`);

@@ -1,4 +1,5 @@
 import {
+  CLUSTER,
   type Command,
   followFlags,
   type Positional,
@@ -198,6 +199,33 @@ export const operationCommands: Command[] = [
     flags: ['cluster'],
     examples: [['deck config diff prod-config', { en: 'Show your edits', zh: '查看所做的修改' }]],
     load: async () => (await import('../client/config-diff')).diff,
+  },
+  {
+    name: 'config compare',
+    kind: 'client',
+    summary: { en: 'Compare two clusters', zh: '对比两个集群' },
+    description: {
+      en: 'Lists the differences in effective parameters, versions and plugins. Addresses, aliases and line order do not count, and secrets are masked. Exits with 1 if the clusters differ, or if a config file cannot be read. To promote parameters, open Config → Compare in the console.',
+      zh: '列出生效参数、版本和插件的差异。地址、别名和行的顺序不算差异，机密信息会被隐藏。两个集群存在差异或配置文件无法读取时，退出码为 1。如需同步参数，请在控制台打开“配置 → 集群对比”。',
+    },
+    positionals: [
+      CLUSTER,
+      {
+        ...CLUSTER,
+        name: 'OTHER',
+        about: { en: 'The cluster to compare it with', zh: '与之对比的集群' },
+        needs: 'the names of two clusters',
+      },
+    ],
+    flags: [],
+    examples: [
+      ['deck config compare test prod', { en: 'Show what differs', zh: '查看差异' }],
+      [
+        'deck config compare test prod --json',
+        { en: 'Get the differences for a script', zh: '输出差异供脚本使用' },
+      ],
+    ],
+    load: async () => (await import('../client/config-compare')).compare,
   },
   {
     name: 'config apply',

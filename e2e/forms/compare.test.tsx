@@ -1,0 +1,60 @@
+// @vitest-environment happy-dom
+import { screen, waitFor } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { expect, test } from 'vitest';
+import { CompareClusters } from '@/components/operations/configure/compare-clusters';
+import { ConfigProvider } from '@/components/operations/configure/config-provider';
+import { ReviewDialog } from '@/components/operations/configure/review-dialog';
+import { show } from './deck';
+
+const slow = { timeout: 20_000 };
+const held = { source: [{ value: '1', nodes: ['a'] }], target: [{ nodes: ['b'] }] };
+const row = { kind: 'parameter', role: 'datanode', ...held };
+const documents = [{ key: 'cluster.cfg', text: 'a=1\ndataSync=1\n', baseHash: '0'.repeat(64) }];
+const answers = {
+  getConfig: { documents: [{ key: 'cluster.cfg', kind: 'cluster.cfg', text: 'a=1\n', source: 'file' }] },
+  compareConfig: {
+    differences: [
+      { ...row, name: 'dataSync', default: '0' },
+      { ...row, name: 'volumes', locked: 'path' },
+    ],
+    problems: [],
+    notes: [],
+  },
+  reviewPromotion: { clusterId: 'prod', documents, note: '', restart: 'later' },
+};
+
+function open(own: string, other: string, brought: string[] = []): ReturnType<typeof show> {
+  const clusters = ['test', 'prod'].map((id) => ({ id, name: id, mayEdit: true }));
+  return show(
+    <ConfigProvider clusterId={own} userId="u1" mayEdit>
+      <CompareClusters clusters={clusters} otherId={other} isTarget={own === 'prod'} brought={brought} />
+      <ReviewDialog />
+    </ConfigProvider>,
+    answers,
+  );
+}
+
+test('ticked parameters lead to the target’s page, and the direction can be swapped', async () => {
+  const { router } = open('test', 'prod');
+  await userEvent.click(await screen.findByLabelText(/dataSync/, {}, slow));
+  expect(screen.getByLabelText<HTMLInputElement>(/volumes/).disabled).toBe(true);
+  expect(document.body.textContent).toContain('not set (default 0)');
+  await userEvent.click(screen.getByRole('button', { name: 'Review on prod' }));
+  expect(router.push).toHaveBeenCalledWith('/clusters/prod/config/compare?from=test&take=datanode.dataSync');
+  await userEvent.click(screen.getByRole('button', { name: 'Swap direction' }));
+  expect(router.replace).toHaveBeenCalledWith('/clusters/test/config/compare?from=prod');
+});
+
+test('the target’s page opens its usual review once', async () => {
+  const { sent, router } = open('prod', 'test', ['datanode.dataSync', 'datanode.volumes']);
+  const inputs = (name: string): unknown[] => sent.flatMap((each) => (each.name === name ? each.input : []));
+  await waitFor(() => expect(inputs('reviewOperation')).toHaveLength(1), slow);
+  expect(inputs('reviewOperation')).toMatchObject([
+    { kind: 'configure', input: { clusterId: 'prod', documents } },
+  ]);
+  expect(inputs('reviewPromotion')).toEqual([
+    { clusterId: 'prod', sourceClusterId: 'test', parameters: [{ role: 'datanode', name: 'dataSync' }] },
+  ]);
+  expect(router.replace).toHaveBeenCalledWith('/clusters/prod/config/compare?from=test');
+});

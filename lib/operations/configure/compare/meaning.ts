@@ -1,0 +1,68 @@
+// What a value means in any cluster, and which values belong to one cluster only.
+import { parameter } from '@/lib/core/config/catalogue';
+import { writtenBy } from '@/lib/core/config/data-directories';
+import { YES } from '@/lib/core/config/same-value';
+import { hideSecrets, isSecret } from '@/lib/core/config/secret-values';
+import type { NodeSpec } from '@/lib/core/topology/spec';
+
+/** These only say where a node is, so they never differ. */
+export const NODE_ADDRESS = /^(localSite|controllerSite|sites|mode|publicName)$/;
+/** These hold a port, an address or a name. It only counts whether they are set. */
+const ADDRESS =
+  /^(subPort|remoteHost|remotePort|clusterName|computeGroup|momDatanode|masterOfMasterSite|licenseServerSite|clusterReplicationMasterCtl)$/;
+/** These name other servers, or say what part a cluster or node plays. */
+const IDENTITY =
+  /^(dfsHAMode|clusterReplicationMode|isMasterOfMaster|isLicenseServer|oauthClientId|oauthAllowPasswordLoginNodes|streamingRaft.*)$|(RaftGroups|Ur[il]|Endpoint|Host|Port|Site|Address)$/;
+const PATH = /(Dir|Path|File|Filename)$/;
+const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i;
+const LOOKS_ADDRESS = /:\/\/|\b\d{1,3}(\.\d{1,3}){3}\b|[a-z\]]:\d{2,5}\b/i;
+
+/** Replaces the aliases, addresses, ports and installation directories in a value with a placeholder. */
+export type Anonymise = (value: string) => string;
+
+export function anonymiser(nodes: readonly NodeSpec[], dirs: readonly string[]): Anonymise {
+  const words = new Set([...dirs, ...nodes.flatMap(({ alias, host, port }) => [alias, host, `${port}`])]);
+  const choices = [...words]
+    .sort((a, b) => b.length - a.length)
+    .map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+  const pattern = new RegExp(`(?<![a-z\\d])(${choices.join('|')})(?![a-z\\d])`, 'gi');
+  return (value) => (NUMBER.test(value) ? value : value.replace(pattern, '\0'));
+}
+
+const isFreeText = (name: string): boolean => /^(string|path|list)$/.test(parameter(name)?.type ?? 'string');
+
+/** Returns a parameter's default, if it is a constant and no secret. */
+export function defaultOf(name: string): string | undefined {
+  const known = parameter(name);
+  return known?.sensitive ? undefined : known?.default?.toString();
+}
+
+/** Returns the same text for all values that mean the same. */
+export function meaningOf(name: string, given: string | undefined, anonymise: Anonymise): string | undefined {
+  const value = given ?? defaultOf(name);
+  if (value === undefined || isSecret(name)) return value;
+  if (ADDRESS.test(name)) return 'set';
+  if (NUMBER.test(value)) return String(Number(value));
+  if (/^(true|false)$/i.test(value)) return YES.test(value) ? '1' : '0';
+  if (!isFreeText(name)) return value.toLowerCase();
+  return value
+    .split(',')
+    .map((item) => anonymise(item.trim()).replace(/(?<=[^/])\/$/, ''))
+    .join();
+}
+
+/** Returns why a parameter with these values must stay in its cluster, if it must. */
+export function localKind(
+  name: string,
+  values: string[],
+  anonymise: Anonymise,
+): 'secret' | 'path' | 'identity' | undefined {
+  if (isSecret(name) || values.some((value) => hideSecrets(value).includes('***'))) return 'secret';
+  if (ADDRESS.test(name) || IDENTITY.test(name)) return 'identity';
+  if (!isFreeText(name)) return undefined;
+  if (parameter(name)?.type === 'path' || PATH.test(name) || writtenBy({ name, value: '' }, '/').length > 0)
+    return 'path';
+  if (values.some((value) => LOOKS_ADDRESS.test(value))) return 'identity';
+  if (values.some((value) => /[/\\]/.test(value))) return 'path';
+  return values.some((value) => anonymise(value) !== value) ? 'identity' : undefined;
+}
