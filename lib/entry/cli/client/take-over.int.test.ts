@@ -59,7 +59,8 @@ test('an operator takes over one of two standalone servers, and a repeat finishe
   const second =
     'LD_LIBRARY_PATH=$PWD nohup ./dolphindb -console 0 -home /opt/b -localSite localhost:8900:b >/dev/null 2>&1 &';
   await startWithRows({ host, port: 8900, lines: [inTerminal(dir, second)] });
-  const flags = { name: 'one', node: `${host}:8900` };
+  const flags = { name: 'one', node: `${host}:8900`, environment: 'production' };
+  await expect(exits(2, [host], { ...flags, environment: 'prod' })).rejects.toThrow('must be one of');
   await exits(4, [host], { ...flags, 'dry-run': true });
   expect(await db().host.count()).toBe(0);
   await expect(exits(2, [host], { name: 'one' })).rejects.toMatchObject(failed('TAKE-WHICH', '--node'));
@@ -82,6 +83,8 @@ test('an operator takes over one of two standalone servers, and a repeat finishe
   await exits(0, [host], { ...flags, accept });
   const audited = await db().auditEntry.count();
   expect(await exits(0, [host], flags)).toContain('nothing to do');
+  expect(await exits(0, [host], { ...flags, environment: 'test' })).toContain('only to a new take-over');
+  expect(await db().cluster.findMany()).toMatchObject([{ environment: 'production' }]);
   expect(await db().auditEntry.count()).toBe(audited);
   expect(await db().run.findMany()).toMatchObject([{ status: 'succeeded' }]);
   await expect(exits(3, [host], { name: 'one', node: '8848' })).rejects.toMatchObject(failed('CLUSTER-NAME'));

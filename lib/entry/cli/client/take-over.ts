@@ -55,7 +55,12 @@ async function takenEarlier(wanted: WantedHost[], context: Context): Promise<Man
 }
 
 async function repeat(cluster: Managed, wanted: WantedHost[], context: Context): Promise<number> {
-  const { out, flags } = context;
+  const { api, out, flags } = context;
+  if (flags.environment && flags.environment !== (await api.cluster(cluster.name)).environment)
+    out.progress({
+      en: `--environment applies only to a new take-over. An administrator can set the environment of ${cluster.name} in its Actions menu, or with "deck apply".`,
+      zh: `--environment 仅在首次接管时生效。管理员可在 ${cluster.name} 的“操作”菜单中或通过“deck apply”设置环境。`,
+    });
   const run = await takeOverRun(cluster, context);
   const retry = (hosts: WantedHost[]): Promise<void> =>
     retryRejected(async () => {
