@@ -2,6 +2,7 @@
 import { fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
+import { AddAccount } from '@/components/workspace/accounts/account-forms';
 import { LimitsDialog } from '@/components/workspace/accounts/limits-dialog';
 import { ChangeRights } from '@/components/workspace/accounts/rights-of';
 import ExtendDialog from '@/components/workspace/data/old-data/extend-dialog';
@@ -33,6 +34,23 @@ test('the permissions dialog acts on the list that it shows, and keeps what was 
   await expect
     .poll(() => changes(sent), patient)
     .toMatchObject([{ how: 'deny', object: 'dfs://c/t', version }]);
+});
+
+test('a new account’s access is one choice, and no ticked database does not mean all', async () => {
+  const { sent } = show(<AddAccount clusterId="c1" groups={[]} done={() => {}} />);
+  const submit = () => userEvent.click(screen.getByRole('button', { name: 'Add account' }));
+  await userEvent.type(screen.getByLabelText('Name'), 'eve');
+  await userEvent.type(screen.getByLabelText('Password'), 'First-pw-1');
+  expect(screen.getByLabelText<HTMLInputElement>(/^None/).checked).toBe(true);
+  await userEvent.click(screen.getByLabelText(/^Read-only/));
+  await userEvent.click(screen.getByLabelText(/^Chosen databases/));
+  await submit();
+  await screen.findByText('Tick at least one database.', {}, patient);
+  await userEvent.click(screen.getByLabelText(/^All databases/));
+  await submit();
+  await expect
+    .poll(() => changes(sent), patient)
+    .toEqual([{ ...eve, password: 'First-pw-1', isAdmin: false, groups: [], access: 'read-only' }]);
 });
 
 test('the limits form keeps what it showed, says that it is outdated, and sends only the edits', async () => {

@@ -61,6 +61,11 @@ export function AddAccount({
       ...account,
       ...(access !== 'none' && { access, ...(scope === 'chosen' && { databases }) }),
     }),
+    check: ({ access, scope, databases }: NewValues) => ({
+      databases: access !== 'none' &&
+        scope === 'chosen' &&
+        databases.length === 0 && { en: 'Tick at least one database.', zh: '请至少勾选一个数据库。' },
+    }),
     done,
   });
   const { access, scope, databases } = form.values;
@@ -87,7 +92,7 @@ export function AddAccount({
           {...form.group('databases')}
           clusterId={clusterId}
           chosen={scope === 'chosen' ? databases : undefined}
-          onChange={(chosen) => form.set(chosen ? { scope: 'chosen', databases: chosen } : { scope: 'all' })}
+          onChange={(chosen) => form.set({ scope: chosen ? 'chosen' : 'all', databases: chosen ?? [] })}
         />
       )}
       <CheckboxField {...form.box('isAdmin')} label={{ en: 'Cluster administrator', zh: '集群管理员' }} />

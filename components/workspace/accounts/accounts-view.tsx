@@ -51,7 +51,7 @@ export function AccountsView({ clusterId, deckAccount, mayChange }: Props) {
       {hasAdded ? (
         <Notice kind="ok">
           {t({ en: 'Account added. ', zh: '已添加账户。' })}
-          <Link className="underline" href={`/clusters/${clusterId}#connect`}>
+          <Link className="text-accent underline" href={`/clusters/${clusterId}?connect`}>
             {t({ en: 'Get the addresses and client code', zh: '查看连接地址和客户端代码' })}
           </Link>
         </Notice>

@@ -117,7 +117,7 @@ test('“deck accounts” adds readers and writers, who can do that and no more'
   await asAdmin(newDatabase('dfs://a'));
   onTestFinished(async () => void (await asAdmin('dropDatabase("dfs://a"); dropDatabase("dfs://b")')));
   const added = await deck('accounts add CLUSTER reader --access read-only --note T-1');
-  expect(added).toMatchObject({ code: 0, text: expect.stringMatching(/TABLE_READ \*[^]*deck connect /) });
+  expect(added).toMatchObject({ code: 0, text: expect.stringMatching(/TABLE_READ \*.*deck connect /s) });
   await deck('accounts add CLUSTER writer --access writer');
   await deck('accounts add CLUSTER loader --access writer --database dfs://a');
   await asAdmin(`${newDatabase('dfs://b')}; ${newTable('dfs://a', 'later')}`);

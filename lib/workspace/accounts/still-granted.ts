@@ -3,6 +3,8 @@ import type { Permission } from './presets';
 import { grantedAs } from './rights';
 import type { ClusterAccounts } from './types';
 
+type Subject = Parameters<typeof covers>[0];
+
 /** Returns the grants of an account, its groups or a group that still give all or a part of these permissions. Pure. */
 export function stillGranted(
   name: string,
@@ -23,7 +25,6 @@ export function stillGranted(
       ),
     );
   const asked = permissions.map(({ right, object }) => ({ account: name, right, object: object || '*' }));
-  type Subject = (typeof asked)[number];
   const isDenied = (subject: Subject): boolean =>
     entries.some((entry) => !entry.allowed && covers(entry.subject, subject, schemas));
   const overlaps = (a: Subject, b: Subject): boolean =>

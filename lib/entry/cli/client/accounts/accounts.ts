@@ -100,7 +100,8 @@ export const add: ClientCommand = async (cluster, { api, out, flags, args: [, na
 
 export const disable: ClientCommand = async (cluster, context) => {
   const { api, out, flags, args: [, name = ''] = [] } = context;
-  const path = `/clusters/${(await api.cluster(cluster)).id}/accounts/${encodeURIComponent(name)}/disable`;
+  const { id: clusterId, environment } = await api.cluster(cluster);
+  const path = `/clusters/${clusterId}/accounts/${encodeURIComponent(name)}/disable`;
   // As in the console, a failed review must not keep a leaked account open.
   if (!flags.yes) {
     const { tokens, remaining } = await api.get<DisableReview>(path);
@@ -117,7 +118,7 @@ export const disable: ClientCommand = async (cluster, context) => {
       for (const kind of remaining) out.progress(remainingWords[kind]);
       throw notConfirmed({ en: 'To disable the account, add: --yes', zh: '如需停用，请添加：--yes' });
     }
-    await askToContinue(context);
+    await askToContinue(context, environment);
   }
   const { revokedTokens, locked, remaining } = await api.post<DisableResult>(path);
   out.result({ account: name, revokedTokens, locked, remaining });
