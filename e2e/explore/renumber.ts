@@ -5,7 +5,7 @@ import type { Scene } from './scene.ts';
 
 async function changeAddress(scene: Scene, host: string, address: string): Promise<boolean> {
   const { status } = await take(scene, {
-    command: `deck change-address walk ${host} ${address}`,
+    command: `deck nodes set-address walk ${host} ${address}`,
     operation: 'setup',
     input: { addresses: [{ host, address }] },
   });

@@ -5,14 +5,15 @@ import { useState } from 'react';
 import { useFields } from '@/components/form/use-fields';
 import { NewHostButton } from '@/components/inventory/hosts/new-host';
 import { CheckboxField, FieldGroup, SelectField } from '@/components/ui/field';
+import { HostName, HostOptions } from '@/components/ui/host-names';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
+import { locationsOf, targetsOf } from '@/lib/operations/nodes/node-addresses';
 import { ChangeDiagram } from './change-diagram';
 import type { Migration } from './migrations';
 import { NoHostsNotice } from './no-hosts-notice';
-import { locationsOf, targetsOf } from './node-addresses';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
 import { RebuildOffer } from './rebuild-offer';
 
@@ -76,9 +77,7 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
           className="w-72"
         >
           <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>
-          {view.spec.hosts.map(({ name, address }) => (
-            <option key={address} value={address}>{`${name} (${address})`}</option>
-          ))}
+          <HostOptions hosts={view.spec.hosts} />
         </SelectField>
       ) : null}
       {migration.isLost ? (
@@ -96,7 +95,7 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
             disabled={problem !== undefined}
             onChange={() => tick(toggled(ticked, address))}
           >
-            <span className="font-mono text-sm">{address}</span>
+            <HostName address={address} />
             {problem ? <span className="text-muted"> ({t(problem)})</span> : null}
           </CheckboxField>
         ))}

@@ -99,12 +99,12 @@ export function migrationsOf(view: SetupView): Migration[] {
 }
 
 /** Returns the move of chosen nodes, on top of the pending change. */
-export const moveOf = ({ spec }: SetupView, pending: NodeChange, aliases: string[]): Migration => ({
+export const moveOf = ({ spec, claims }: SetupView, pending: NodeChange, aliases: string[]): Migration => ({
   title: { en: 'Move nodes to other hosts', zh: '将节点迁移到其他主机' },
   about: {
     en: 'Deck moves the nodes and their data, spreading the nodes across the chosen hosts. Each node keeps its alias. It also keeps its port, unless that port is in use on the new host.',
     zh: 'Deck 将节点连同数据分散迁移到所选主机。节点别名不变；若原端口在新主机上未被占用，端口也不变。',
   },
   except: [],
-  nodeChange: (hosts) => withMoves(spec, pending, { aliases, hosts }),
+  nodeChange: (hosts) => withMoves(spec, pending, { aliases, hosts }, claims),
 });

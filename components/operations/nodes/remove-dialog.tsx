@@ -5,7 +5,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
 import { useT } from '@/lib/core/i18n/client';
-import { changeMethod, ledBy } from '@/lib/core/topology/change-nodes';
+import { changeMethod, withLedNodes } from '@/lib/core/topology/change-nodes';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { consequencesOf } from '@/lib/operations/nodes/consequences';
 import type { NodeChangeProps } from './node-change-dialog';
@@ -15,9 +15,8 @@ type Props = NodeChangeProps & { selected: string[] };
 /** Explains the effect of removing the selected nodes before the removal is added to the pending change. */
 export default function RemoveDialog({ view, nodeChange, selected, onClose, onChange }: Props) {
   const t = useT();
-  const agents = view.spec.nodes.filter(({ alias, role }) => role === 'agent' && selected.includes(alias));
-  const led = agents.flatMap((agent) => ledBy(view.spec, agent));
-  const aliases = [...new Set([...selected, ...led])];
+  const aliases = withLedNodes(view.spec, selected);
+  const led = aliases.filter((alias) => !selected.includes(alias));
   const requested = { ...nodeChange, remove: [...new Set([...nodeChange.remove, ...aliases])] };
   const alone = { hosts: [], add: [], remove: aliases };
   const { reasons } = changeMethod(view.spec, alone);

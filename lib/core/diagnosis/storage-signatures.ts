@@ -21,7 +21,7 @@ export const storageSignatures: Signature[] = [
     {
       en: 'Keep the redo logs, because they can hold committed writes, and ask DolphinDB support whether the node may skip them. If other nodes have replicas of its data, you can instead add a data node and remove this one under Maintenance → Scaling.',
       zh: 'redo log 中可能有已提交的写入，请保留，并咨询 DolphinDB 技术支持能否跳过回放。若其他节点存有该节点数据的副本，也可在“运维 → 扩缩容”中添加一个数据节点并移除该节点。',
-      targets: ['operation setup'],
+      targets: ['operation setup add', 'operation setup remove'],
     },
   ),
   sign(

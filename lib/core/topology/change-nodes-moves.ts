@@ -1,5 +1,6 @@
 import { changedSpec, type NodeChange } from './change-nodes';
 import { suggestNode } from './change-nodes-defaults';
+import { type Claims, noClaims, portOwners } from './claims';
 import { isWorker, nextFreePort, nodesOn } from './nodes';
 import type { ClusterSpec, HostSpec } from './spec';
 
@@ -11,7 +12,9 @@ export function withMoves(
   spec: ClusterSpec,
   nodeChange: NodeChange,
   { aliases, hosts }: { aliases: readonly string[]; hosts: readonly HostSpec[] },
+  claims: Claims = noClaims,
 ): NodeChange {
+  const ownerOf = portOwners(claims);
   const known = new Set([...spec.hosts, ...nodeChange.hosts].map(({ address }) => address));
   const next = {
     ...nodeChange,
@@ -26,13 +29,17 @@ export function withMoves(
     next.remove = [...next.remove.filter((alias) => alias !== node.alias), node.alias];
     const add = next.add.filter(({ alias }) => alias !== node.alias);
     const after = changedSpec(spec, { ...next, add });
-    const isFree = !nodesOn(after, host).some(({ port }) => port === node.port);
-    next.add = [...add, { ...node, host, port: isFree ? node.port : nextFreePort(after, host, node.port) }];
+    const isClaimed = (port: number): boolean => ownerOf({ host, port }) !== undefined;
+    const isFree = !isClaimed(node.port) && !nodesOn(after, host).some(({ port }) => port === node.port);
+    const port = isFree ? node.port : nextFreePort(after, host, node.port, isClaimed);
+    next.add = [...add, { ...node, host, port }];
   }
-  return { ...next, add: [...next.add, ...missingAgents(spec, next)] };
+  return { ...next, add: [...next.add, ...missingAgents(spec, next, claims)] };
 }
 
-function missingAgents(spec: ClusterSpec, nodeChange: NodeChange): NodeChange['add'] {
+/** Returns an agent for each host that would have data or compute nodes without one. */
+export function missingAgents(spec: ClusterSpec, nodeChange: NodeChange, claims: Claims): NodeChange['add'] {
+  const ownerOf = portOwners(claims);
   const after = changedSpec(spec, nodeChange);
   const added: NodeChange['add'] = [];
   for (const { address } of after.hosts) {
@@ -40,7 +47,8 @@ function missingAgents(spec: ClusterSpec, nodeChange: NodeChange): NodeChange['a
     if (!nodes.some(isWorker) || nodes.some(({ role }) => role === 'agent')) continue;
     // Do not reuse the alias of a node in the current cluster.
     const all = { ...after, nodes: [...spec.nodes, ...after.nodes, ...added] };
-    added.push(suggestNode(all, 'agent', address));
+    const avoid = (port: number): boolean => ownerOf({ host: address, port }) !== undefined;
+    added.push(suggestNode(all, 'agent', address, { avoid }));
   }
   return added;
 }

@@ -72,6 +72,12 @@ export function ledBy(spec: ClusterSpec, agent: NodeSpec): string[] {
     .map(({ alias }) => alias);
 }
 
+/** Returns these aliases, and those of the nodes that the agents among them start. */
+export function withLedNodes(spec: ClusterSpec, aliases: readonly string[]): string[] {
+  const agents = nodesOf(spec, 'agent').filter(({ alias }) => aliases.includes(alias));
+  return [...new Set([...aliases, ...agents.flatMap((agent) => ledBy(spec, agent))])];
+}
+
 /** Returns how the change takes effect, with the reasons. */
 export function changeMethod(
   spec: ClusterSpec,

@@ -46,7 +46,7 @@ function layoutFindings({ spec }: Present, target: DesiredChanges): FieldFinding
         {
           en: 'To move a node, use the operation setup. If its host only gets another address, keep the old one in ssh.address.',
           zh: '如需迁移节点，请使用 setup 操作。若只是更换主机地址，请将原地址写入 ssh.address。',
-          targets: ['operation setup'],
+          targets: ['operation setup remove add'],
         },
       ),
     );

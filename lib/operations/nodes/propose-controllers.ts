@@ -12,7 +12,7 @@ const tooFewHosts = (): AppError =>
     remedy: {
       en: 'List further hosts of Deck in the field hosts, such as [{"name":"P2","address":"10.0.0.82"}].',
       zh: '请在字段 hosts 中列出 Deck 中的其他主机，例如 [{"name":"P2","address":"10.0.0.82"}]。',
-      targets: ['operation setup hosts'],
+      targets: ['operation setup ha=true hosts'],
     },
   });
 

@@ -50,6 +50,18 @@ const OWN_COMMANDS: Record<string, string[]> = {
   upgrade: ['upgrade'],
 };
 
+/** The commands for a change of nodes, by the fields that a remedy names. */
+const NODE_COMMANDS: Record<string, string> = {
+  add: 'nodes add CLUSTER HOST',
+  hosts: 'nodes add CLUSTER HOST',
+  remove: 'nodes remove CLUSTER NODE',
+  'remove add': 'nodes move CLUSTER NODE HOST',
+  addresses: 'nodes set-address CLUSTER HOST ADDRESS',
+  'ha=true': 'enable-ha CLUSTER',
+  'ha=true hosts': 'enable-ha CLUSTER HOST HOST',
+  'ha=true rehearse=true': 'enable-ha CLUSTER --rehearse',
+};
+
 /** These need no input, although their examples have one, unless the remedy means only some nodes. */
 const WHOLE_CLUSTER = ['start', 'rolling-restart', 'rebalance', 'table-backup', 'services-install'];
 
@@ -70,13 +82,11 @@ export function operationCommand(operation: string, subject: CommandScope, field
   const settings = fields.filter((field) => field.includes('='));
   if (operation === 'upgrade' && settings.includes('method=own'))
     return filled('upgrade CLUSTER PACKAGE --method own', subject);
-  if (operation === 'setup' && fields.includes('addresses'))
-    return filled('change-address CLUSTER HOST ADDRESS', subject);
+  const ofNodes = operation === 'setup' && NODE_COMMANDS[fields.join(' ')];
+  if (ofNodes) return filled(ofNodes, subject);
   const example: object = operationHelp[operation as keyof typeof operationHelp]?.example ?? {};
   const isComplete =
-    Object.keys(example).length === 0 ||
-    (WHOLE_CLUSTER.includes(operation) && !fields.includes('aliases')) ||
-    settings.includes('ha=true');
+    Object.keys(example).length === 0 || (WHOLE_CLUSTER.includes(operation) && !fields.includes('aliases'));
   if (!isComplete) return deckCommand.help(...(OWN_COMMANDS[operation] ?? ['run', operation]));
   const input = Object.fromEntries(settings.map((setting) => setting.split('=')));
   return shortest(deckCommand.operation({ operation, input }, subject.cluster ?? 'CLUSTER'));

@@ -1,7 +1,7 @@
 import { CLUSTER, type Command, type Flag, followFlags, type Positional, severalRunsFlags } from './command';
 
-const hostKeyFlags: Flag[] = ['host-key', 'known-hosts', 'retry-login'];
-const loginFlags: Flag[] = [
+export const hostKeyFlags: Flag[] = ['host-key', 'known-hosts', 'retry-login'];
+export const loginFlags: Flag[] = [
   'ssh-user',
   'ssh-key',
   'ssh-password-file',

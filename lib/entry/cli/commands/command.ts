@@ -15,7 +15,7 @@ export interface Positional {
   /** Ends the error "COMMAND needs …", such as "the name of a cluster". */
   needs?: string;
   /** A node is one of the cluster that an earlier positional names. */
-  completes?: 'cluster' | 'node' | 'file' | 'operation' | 'package' | 'run' | string[];
+  completes?: 'cluster' | 'host' | 'node' | 'file' | 'operation' | 'package' | 'run' | string[];
 }
 
 interface Described {

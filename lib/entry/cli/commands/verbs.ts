@@ -1,6 +1,5 @@
 import { locatedKinds } from '@/lib/cluster/backup-files/kinds';
 import type { Text } from '@/lib/core/text';
-import { changeAddress } from './change-address';
 import { CLUSTER, type ClientEntry, type Command, type Flag, type Positional, reviewFlags } from './command';
 
 const NODES: Positional = {
@@ -16,17 +15,18 @@ const CONFIRMING: Text = {
   zh: '在终端中，Deck 先显示检查结果，经您确认后才执行。在脚本中请用 --yes 确认；如果会造成停机或替换数据，则须用 --confirm CLUSTER；若检查结果要求其他确认文字（如节点别名），则以其为准。每项风险须单独用 --accept 接受。命令会等待任务结束，按 Ctrl-C 不会中止任务。',
 };
 
-/** A verb's own flags are those of its `flagHelp`. */
-function verb({
+/** A verb's own flags are its `flags` and those of its `flagHelp`. */
+export function verb({
   description,
+  flags = [],
   flagHelp = {},
   ...rest
-}: Omit<ClientEntry, 'kind' | 'flags'> & { description: Text }): Command {
+}: Omit<ClientEntry, 'kind' | 'flags'> & { description: Text; flags?: Flag[] }): Command {
   return {
     ...rest,
     kind: 'client',
     description: { en: `${description.en}\n\n${CONFIRMING.en}`, zh: `${description.zh}\n\n${CONFIRMING.zh}` },
-    flags: [...(Object.keys(flagHelp) as Flag[]), 'no-wait', ...reviewFlags],
+    flags: [...(Object.keys(flagHelp) as Flag[]), ...flags, 'no-wait', ...reviewFlags],
     flagHelp: {
       ...flagHelp,
       wait: { en: 'Wait for approval and for the run (the default)', zh: '等待审批和任务结束（默认）' },
@@ -88,7 +88,6 @@ export const verbCommands: Command[] = [
     ],
     load: async () => (await import('../client/verbs/nodes')).operate('restart'),
   }),
-  verb(changeAddress),
   verb({
     name: 'upgrade',
     summary: { en: 'Upgrade DolphinDB on a cluster', zh: '升级集群的 DolphinDB' },

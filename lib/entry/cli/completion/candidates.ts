@@ -18,6 +18,7 @@ async function connect(flags: Flags): Promise<Api> {
 /** The lists in Deck, and the field that completes from each. */
 const LISTS = {
   cluster: ['/clusters', 'name', Infinity],
+  host: ['/hosts', 'name', Infinity],
   package: ['/packages', 'version', Infinity],
   run: ['/runs', 'id', RECENT_RUNS],
 } as const;
@@ -40,6 +41,7 @@ async function choicesAfter(before: string[], wantsFlag: boolean): Promise<strin
   const { words, flags } = scanArguments(before);
   const last = before.at(-1) ?? '';
   if (last === '--cluster') return namesInDeck('cluster', flags);
+  if (last === '--node' && words[0] === 'query' && words[1]) return aliasesIn(words[1], flags);
   if (takesValue(last)) {
     const { value = '' } = flagHelp[last.slice(2) as Flag];
     return value.includes('|') ? value.split('|') : [];
@@ -50,7 +52,7 @@ async function choicesAfter(before: string[], wantsFlag: boolean): Promise<strin
   if (!call) return words.length > 0 ? wordsAfter(words.join(' ')) : firstWords;
   const { positionals = [] } = call.command;
   const { completes } = positionals[call.args.length] ?? positionals.find(({ many }) => many) ?? {};
-  if (completes === 'cluster' || completes === 'package' || completes === 'run')
+  if (completes === 'cluster' || completes === 'host' || completes === 'package' || completes === 'run')
     return namesInDeck(completes, flags);
   if (completes === 'operation')
     return Object.keys((await import('../help/operations.generated.json')).default);

@@ -15,7 +15,11 @@ import { onHost } from '@/lib/testing/ssh/sandbox';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import { withWorld } from '@/lib/testing/world';
 import type { Flags } from '../../usage';
+import type { ClientCommand } from '../context';
 import { Failure } from '../failure';
+import { addNodes } from '../verbs/add-nodes';
+import { moveNodes, removeNodes, setPort } from '../verbs/edit-nodes';
+import { enableHa } from '../verbs/enable-ha';
 import { applyFile } from './main';
 
 withWorld(() =>
@@ -165,4 +169,31 @@ test('a repeat makes no second request, and continues after each approval', asyn
   await apply(0, { restart: 'later' });
   expect(await clusterCfg()).toContain('maxConnections=500');
   expect(await db().backupPolicy.findMany()).toMatchObject([{ cron: '0 3 * * *' }]);
+});
+
+test('the node commands add a host with its agent, change a port, move a node and remove it', async () => {
+  const path = `/clusters/${await clusterId()}`;
+  await db().changePolicy.deleteMany();
+  const deck = async (command: ClientCommand, words: string[], flags: Flags = {}): Promise<string> => {
+    const context = { ...client({ confirm: 'prod', ...flags }, 'administrator'), args: ['prod', ...words] };
+    const code = await command('prod', context).catch((error: unknown) => error);
+    const said = [...context.stdout, ...context.stderr].join('\n');
+    expect(code, said).toBe(0);
+    return said;
+  };
+  const listed = (): Promise<string> =>
+    onHost(0, 'cat /opt/dolphindb/server/clusterDemo/config/cluster.nodes');
+  const [, second = '', third = ''] = addresses;
+  const login = { 'ssh-user': 'ddb', 'ssh-password-file': join(dir, 'secret'), sudo: 'nopasswd' };
+
+  await deck(addNodes, [third], { ...login, 'host-key': [await keyOf(2)] });
+  expect(await listed()).toContain(`${third}:8801:agent3,agent`);
+  expect(await listed()).toContain(`${third}:8802:datanode3,datanode`);
+  expect(await deck(enableHa, [], { 'dry-run': true, rehearse: true })).toContain('Rehearse high');
+  await deck(setPort, ['datanode3', '8812']);
+  await deck(moveNodes, ['datanode3', 'P2']);
+  expect(await listed()).toContain(`${second}:8812:datanode3,datanode`);
+  await deck(removeNodes, ['datanode3', 'agent3']);
+  expect(await listed()).not.toMatch(/datanode3|agent3/);
+  expect(await client().api.get(`${path}/scaling`)).toMatchObject({ candidates: [{ address: third }] });
 });

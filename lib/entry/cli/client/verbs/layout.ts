@@ -1,5 +1,7 @@
+import { show } from '@/lib/core/show';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import type { Cluster, Status } from '@/lib/entry/api/requests/clusters';
+import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
 import { Failure } from '../failure';
 
@@ -24,4 +26,30 @@ export async function layoutOf({ id }: Cluster, { api }: Context): Promise<Layou
     ...stored,
     nodes: stored.spec.nodes.map((node) => ({ ...node, health: health.get(node.alias) ?? 'unknown' })),
   };
+}
+
+/** Returns the nodes with these aliases, in the same order. Throws `UsageError`. */
+export function nodesNamed(
+  { name }: Cluster,
+  { nodes }: { nodes: NodeSpec[] },
+  aliases: string[],
+): NodeSpec[] {
+  const known = nodes.map(({ alias }) => alias);
+  return aliases.map((alias) => {
+    const node = nodes[known.indexOf(alias)];
+    if (node) return node;
+    throw new UsageError({
+      en: `${name} has no node ${show(alias)}. Its nodes: ${known.join(', ')}`,
+      zh: `${name} 没有节点 ${show(alias)}。现有节点：${known.join('、')}`,
+    });
+  });
+}
+
+/** Throws `UsageError`. */
+export function portOf(word: string): number {
+  if (/^[1-9]\d{0,4}$/.test(word) && Number(word) <= 65_535) return Number(word);
+  throw new UsageError({
+    en: `${show(word)} is not a port. Give a number from 1 to 65535`,
+    zh: `${show(word)} 不是端口，请输入 1 到 65535 之间的数字`,
+  });
 }

@@ -1,8 +1,6 @@
-import { show } from '@/lib/core/show';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
-import { UsageError } from '../../usage-error';
 import type { ClientCommand } from '../context';
-import { layoutOf, type Node } from './layout';
+import { layoutOf, type Node, nodesNamed } from './layout';
 import { perform, verb } from './perform';
 
 /** Nodes that serve nobody need no turns, and a rolling restart would wait for a cluster that lacks them. */
@@ -17,13 +15,7 @@ export const operate = (action: 'start' | 'stop' | 'restart'): ClientCommand =>
   verb(async (cluster, words, context) => {
     const aliases = [...new Set(words)];
     const { nodes } = await layoutOf(cluster, context);
-    const known = nodes.map(({ alias }) => alias);
-    const unknown = aliases.find((alias) => !known.includes(alias));
-    if (unknown !== undefined)
-      throw new UsageError({
-        en: `${cluster.name} has no node ${show(unknown)}. Its nodes: ${known.join(', ')}`,
-        zh: `${cluster.name} 没有节点 ${show(unknown)}。现有节点：${known.join('、')}`,
-      });
+    nodesNamed(cluster, { nodes }, aliases);
     const kind = action === 'restart' && shouldRoll(nodes, aliases) ? 'rolling-restart' : action;
     return perform(
       cluster,

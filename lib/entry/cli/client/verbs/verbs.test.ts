@@ -2,7 +2,6 @@ import { expect, test, vi } from 'vitest';
 import { point, run, text } from '@/lib/testing/verb-scene';
 import type { Flags } from '../../usage';
 import { startOperation } from '../start';
-import { changeAddress } from './change-address';
 import { createBackup } from './create-backup';
 import { operate } from './nodes';
 import { restoreBackup } from './restore-backup';
@@ -221,23 +220,4 @@ test('a version selects the build that the cluster runs, and --method wins over 
       ['upgrade', { input: { packageId: 'jit', method: method ?? 'own' } }],
     ]);
   expect(await run(upgrade, ['3.00'], { responses })).toMatchObject(refused('Failure'));
-});
-
-test('change-address takes pairs of a host and its address', async () => {
-  const flags = { confirm: 'lab' };
-  const { posts } = await run(changeAddress, ['P1', '10.0.1.1', '10.0.0.2', '10.0.1.2'], { flags });
-  const addresses = [
-    { host: 'P1', address: '10.0.1.1' },
-    { host: '10.0.0.2', address: '10.0.1.2' },
-  ];
-  expect(posts).toMatchObject([['setup', { input: { addresses } }]]);
-  const odd = await run(changeAddress, ['P1', '10.0.1.1', 'P2'], { flags });
-  expect(odd).toMatchObject({ posts: [], result: { message: expect.stringContaining('P2') } });
-});
-
-test('the review and each prompt name the environment', async () => {
-  const review = { environment: 'production', findings: [hazard] };
-  const { printed } = await run(rollback, [], { review, typed: 'y\nlab\n' });
-  for (const part of [' [PRODUCTION]\n', '[PRODUCTION] Accept this risk?', '[PRODUCTION] > '])
-    expect(printed).toContain(part);
 });

@@ -1,0 +1,12 @@
+import type { Status } from '@/lib/entry/api/requests/clusters';
+import type { ClientCommand } from '../context';
+import { EXIT } from '../failure';
+import { printNodes } from '../status';
+
+export const listNodes: ClientCommand = async (name, context) => {
+  const { api, out } = context;
+  const status = await api.get<Status>(`/clusters/${(await api.cluster(name)).id}/status`);
+  printNodes(status, context);
+  out.result({ nodes: status.nodes });
+  return EXIT.ok;
+};

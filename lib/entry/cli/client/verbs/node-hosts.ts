@@ -1,0 +1,107 @@
+// The hosts that a command puts nodes on.
+import { isAppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
+import { type Claims, noClaims } from '@/lib/core/topology/claims';
+import type { HostSpec } from '@/lib/core/topology/spec';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
+import type { Scaling } from '@/lib/entry/api/requests/scaling';
+import { targetsOf } from '@/lib/operations/nodes/node-addresses';
+import { requireCapability } from '@/lib/state/refusals/layout';
+import { hostKeyFlags, loginFlags } from '../../commands/clusters';
+import { UsageError } from '../../usage-error';
+import type { Context } from '../context';
+import { ensureHosts, findHosts } from '../ensure-hosts';
+import { EXIT, failure } from '../failure';
+import { readSecret } from '../secret-source';
+import { hostsIn, LOGIN_FLAGS, loginIn } from '../take-over-flags';
+
+export type Room = Scaling & { claims: Claims };
+
+/** Reads what new nodes could use. Refuses a standalone server before any host is added for it. */
+export async function roomOf({ id }: Cluster, { api }: Context): Promise<Room> {
+  const found = await api.get<Scaling>(`/clusters/${id}/scaling`);
+  try {
+    requireCapability(found.spec, 'scaling');
+  } catch (error) {
+    throw isAppError(error) ? failure(error, EXIT.rejected) : error;
+  }
+  return { ...found, claims: { ...noClaims, ...found.claims } };
+}
+
+/** Returns the address that nodes have on a host, which is given by any of its names or addresses. */
+export async function addressOf(word: string, room: Room, context: Context): Promise<string | undefined> {
+  const all = [...room.spec.hosts, ...room.candidates];
+  const named = all.find(({ address }) => address === word) ?? all.find(({ name }) => name === word);
+  if (named) return named.address;
+  const [host] = await findHosts([{ address: word }], context);
+  const [found] = host || !word.includes(':') ? [host] : await findHosts(hostsIn(word, {}), context);
+  return found && (found.nodeAddress ?? found.address);
+}
+
+function unknownHost(word: string, { spec, candidates }: Room): UsageError {
+  const known = [...spec.hosts, ...candidates]
+    .map(({ name, address }) => (name === address ? name : `${name} (${address})`))
+    .join(', ');
+  return new UsageError({
+    en: `Deck has no host ${show(word)}. Its hosts: ${known}. To add a host, give its address with --ssh-user USER and --ssh-key FILE or --ssh-password-file FILE, or with --credential NAME`,
+    zh: `Deck 中没有主机 ${show(word)}。现有主机：${known}。如需添加主机，请给出其地址，并加上 --ssh-user USER 和 --ssh-key FILE（或 --ssh-password-file FILE），或加上 --credential NAME`,
+  });
+}
+
+/** With an SSH flag, adds the hosts to Deck and signs in. The cluster's own hosts keep their logins. */
+async function connect(words: string[], room: Room, context: Context): Promise<boolean> {
+  const { flags } = context;
+  const joining: string[] = [];
+  for (const word of new Set(words)) {
+    const found = await addressOf(word, room, context);
+    if (!room.spec.hosts.some(({ address }) => address === found)) joining.push(word);
+  }
+  if (joining.length === 0) return false;
+  const login = await loginIn(flags);
+  const wanted = hostsIn(joining.join('\n'), flags).map((host) => ({ ...host, login }));
+  const hosts = await ensureHosts(wanted, { dryRun: flags['dry-run'], loginHint: LOGIN_FLAGS }, context);
+  if (hosts.includes(undefined))
+    throw new UsageError({
+      en: 'a dry run adds no hosts, so Deck cannot review this change. Leave out --dry-run. Deck then adds the hosts, and shows its review before it changes the cluster',
+      zh: '试运行不会添加主机，因此 Deck 无法检查此变更。请去掉 --dry-run，Deck 会先添加主机，并在变更集群前显示检查结果',
+    });
+  return true;
+}
+
+interface Chosen {
+  room: Room;
+  /** One for each word. */
+  hosts: HostSpec[];
+  /** Those that are not in the cluster yet. */
+  joining: HostSpec[];
+}
+
+/** Finds the named hosts, and gives those that join their names in the cluster. */
+export async function chooseHosts(
+  cluster: Cluster,
+  words: string[],
+  before: Room,
+  context: Context,
+): Promise<Chosen> {
+  const connects = [...loginFlags, ...hostKeyFlags].some((flag) => context.flags[flag]);
+  const room = connects && (await connect(words, before, context)) ? await roomOf(cluster, context) : before;
+  const addresses = await Promise.all(words.map((word) => addressOf(word, room, context)));
+  const targets = targetsOf(
+    room,
+    { hosts: [] },
+    addresses.flatMap((address) => address ?? []),
+  );
+  const hosts = words.map((word, at) => {
+    const host = targets.find(({ address }) => address === addresses[at]);
+    if (!host) throw unknownHost(word, room);
+    return host;
+  });
+  const joining = targets.filter((host) => !room.spec.hosts.some(({ address }) => address === host.address));
+  return { room, hosts, joining };
+}
+
+/** Only an administrator may send Deck's stored password to a new host without knowing it. */
+export async function passwordIn({ flags }: Context): Promise<string | undefined> {
+  const file = flags['password-file'];
+  return file && readSecret({ file }, '--password-file');
+}
