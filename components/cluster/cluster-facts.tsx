@@ -1,12 +1,15 @@
 'use client';
 
+import { useState } from 'react';
 import { useVerdicts } from '@/components/health/use-verdicts';
 import { ConsoleLink } from '@/components/monitoring/overview/node-links';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
+import { Button } from '@/components/ui/button';
 import { useT } from '@/lib/core/i18n/client';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import { LicenceBadge } from './badges';
+import { ConnectDialog } from './connect-dialog';
 import { Fact } from './fact';
 
 interface Props {
@@ -22,6 +25,7 @@ export default function ClusterFacts({ clusterId, installDir, https }: Props) {
   const { controllers } = useCapabilities();
   const status = useLiveCluster(clusterId);
   const verdicts = useVerdicts(clusterId);
+  const [isConnecting, setConnecting] = useState(false);
   const version = verdicts?.[clusterId]?.versions?.join(' + ') ?? status?.version;
   const leader = (status && liveState(status).leader) ?? undefined;
   const node = status?.nodes.find(({ alias }) => !controllers || alias === leader);
@@ -36,12 +40,13 @@ export default function ClusterFacts({ clusterId, installDir, https }: Props) {
       <Fact name={t({ en: 'Directory', zh: '安装目录' })}>
         <span className="break-all font-mono text-xs">{installDir}</span>
       </Fact>
-      {node ? (
-        <Fact name={t({ en: 'Address', zh: '地址' })}>
-          <span className="break-all font-mono text-xs">{`${node.host}:${node.port}`}</span>
-          <ConsoleLink clusterId={clusterId} node={node} https={https} />
-        </Fact>
-      ) : null}
+      <Fact name={t({ en: 'Access', zh: '访问' })}>
+        <Button small onClick={() => setConnecting(true)}>
+          {t({ en: 'Connect', zh: '连接' })}
+        </Button>
+        {node ? <ConsoleLink clusterId={clusterId} node={node} https={https} /> : null}
+        {isConnecting ? <ConnectDialog clusterId={clusterId} onClose={() => setConnecting(false)} /> : null}
+      </Fact>
     </dl>
   );
 }

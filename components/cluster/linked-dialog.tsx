@@ -6,6 +6,7 @@ import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { operationWords } from '@/components/operations/cluster-actions/words';
 import { lazily } from '@/components/ui/lazily';
 import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import { ConnectDialog } from './connect-dialog';
 
 const NodeDrawer = lazily(() => import('@/components/monitoring/overview/node-drawer'));
 const OperateDialog = lazily(async () => ({
@@ -21,23 +22,25 @@ interface Props {
 
 const isOperation = (name: string | null): name is Operation => Object.hasOwn(operationWords, name ?? '');
 
-/** Opens what a link to Overview names: a node's details (`node`), or the review of an operation (`review`). */
+/** Opens what a link to Overview names: a node's details (`node`), an operation's `review`, or how to `connect`. */
 export default function LinkedDialog(props: Props) {
   const { clusterId, mayOperate } = props;
   const router = useRouter();
   const params = useSearchParams();
   const review = params.get('review');
   const alias = params.get('node');
+  const connect = params.has('connect');
   const nodes = useLiveCluster(clusterId)?.nodes ?? [];
-  const [linked, setLinked] = useState<{ review: string | null; alias: string | null }>();
+  const [linked, setLinked] = useState<{ review: string | null; alias: string | null; connect: boolean }>();
   useEffect(() => {
-    if (!review && !alias) return;
-    setLinked({ review, alias });
+    if (!review && !alias && !connect) return;
+    setLinked({ review, alias, connect });
     // Otherwise going back from the run would offer the operation again.
     router.replace(`/clusters/${clusterId}`, { scroll: false });
-  }, [review, alias, clusterId, router]);
+  }, [review, alias, connect, clusterId, router]);
   if (!linked) return null;
   const close = () => setLinked(undefined);
+  if (linked.connect) return <ConnectDialog clusterId={clusterId} onClose={close} />;
   if (mayOperate && isOperation(linked.review))
     return (
       <OperateDialog

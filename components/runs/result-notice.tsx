@@ -6,6 +6,7 @@ import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useShortList } from '@/components/ui/short-list';
+import { NEW_ADDRESSES } from '@/lib/core/clients/words';
 import { grouped } from '@/lib/core/format/exact';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunResult } from '@/lib/runs/result';
@@ -70,6 +71,14 @@ export function ResultNotice(props: Props): ReactNode {
         <p className="wrap-anywhere font-medium">{t(result.pending)}</p>
       ) : null}
       {result.advice ? <p className="wrap-anywhere">{t(result.advice)}</p> : null}
+      {result.addressesChanged ? (
+        <p>
+          {t(NEW_ADDRESSES)}{' '}
+          <Link className="text-accent underline" href={`/clusters/${clusterId}?connect`}>
+            {t({ en: 'See how to connect', zh: '查看连接方式' })}
+          </Link>
+        </p>
+      ) : null}
     </Notice>
   );
 }

@@ -1,6 +1,12 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
+import { clientNodes } from '@/lib/cluster/records/client-nodes';
+import { connectionSnippets } from '@/lib/core/clients/snippets';
+import { standaloneSpec } from '@/lib/core/topology/standalone';
+import { findShippedNode, HOW_TO_GET_NODE } from '../../scripts/shipped-node.mjs';
 import { Client } from './testing/client.ts';
 import { Sandbox, until } from './testing/cluster.ts';
 
@@ -38,4 +44,33 @@ test('a server without a mode is standalone, and keeps its rows over a restart',
   expect(await second.ask('getConfig', ['maxConnections'])).toBe('99');
   expect(Number(await second.script('exec sum(id) from loadTable("dfs://two", "t")'))).toBe(6);
   second.close();
+});
+
+test('Deck’s JavaScript program runs unchanged with the official client, and exits by itself', async ({
+  skip,
+}) => {
+  const node = findShippedNode() ?? skip(`The program needs Node.js 24. ${HOW_TO_GET_NODE}`);
+  const at = sandbox.install('connect', {});
+  writeFileSync(join(at.server, 'dolphindb.cfg'), `localSite=${HOST}:8849:local8849\n`);
+  sandbox.startSingle(at, []);
+  const admin = await until('the server answers', () => Client.connect(`${HOST}:8849`));
+  await admin.call('createUser', ['anna', 'Her-own-42']);
+  admin.close();
+  const { javascript = '' } = connectionSnippets(
+    clientNodes(standaloneSpec({ name: 'P1', address: HOST }, 8849)),
+  );
+  writeFileSync(join(at.server, 'connect.mjs'), javascript);
+  symlinkSync(resolve('node_modules'), join(at.server, 'node_modules'));
+  const run = (password: string): Promise<{ stdout: string }> =>
+    promisify(execFile)(node, ['connect.mjs'], {
+      cwd: at.server,
+      env: { ...process.env, DOLPHINDB_USER: 'anna', DOLPHINDB_PASSWORD: password },
+      timeout: 60_000,
+    });
+  expect((await run('Her-own-42')).stdout).toMatch(/^3\.00\.2/m);
+  await expect(run('wrong')).rejects.toMatchObject({ code: 1, stderr: expect.stringMatching(/incorrect/) });
+  await expect(run('')).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/Error: Set DOLPHINDB_USER/),
+  });
 });

@@ -34,6 +34,8 @@ export interface RunResult {
   tables?: { database: string; name: string; rows?: number | undefined }[];
   /** Where the partitions that it dropped are now. */
   dropped?: WayBack | undefined;
+  /** Clients must connect to other addresses than before. */
+  addressesChanged?: boolean;
   /** The first is the next step. */
   links: [ResultLink, ...ResultLink[]];
 }

@@ -23,5 +23,7 @@ export function isConfiguredForHttps(spec: ClusterSpec, node: NodeSpec): boolean
 /** Returns the names in a node's `publicName`, for which its certificate is made. */
 export function publicNamesOf(spec: ClusterSpec, node: NodeSpec): string[] {
   const ofHost = spec.hosts.find(({ address }) => address === node.host)?.publicName;
-  return (settingOf(spec, node, 'publicName') ?? ofHost ?? '').split(/[\s;,]+/).filter(Boolean);
+  const set = settingOf(spec, node, 'publicName') ?? settingOf(spec, node, 'PublicName');
+  // A host's name is written as each data and compute node's own line, which outranks all others.
+  return ((isWorker(node) ? (ofHost ?? set) : (set ?? ofHost)) ?? '').split(/[\s;,]+/).filter(Boolean);
 }

@@ -1,4 +1,5 @@
 import 'server-only';
+import { changedAddresses } from '@/lib/cluster/revisions/changed-addresses';
 import { noteSkipped } from '@/lib/cluster/rollout/note-skipped';
 import { type Text, withSentence } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
@@ -50,6 +51,7 @@ export async function resultOfRun({
   const { describe, ...plain } = declared.result;
   const plan = await getRunPlan(id);
   const result: RunResult = { ...plain, ...(await describe?.({ id, clusterId, plan })) };
+  if (await changedAddresses(id)) result.addressesChanged = true;
   const [first, ...rest] = [await restartsAfter(id, clusterId), skippedBy(plan), result.pending].flatMap(
     (text) => text ?? [],
   );

@@ -93,6 +93,10 @@ export const Run = named(
     canResume: z.boolean(),
     canAbandon: z.boolean(),
     dropped: Dropped.optional(),
+    addressesChanged: z
+      .boolean()
+      .optional()
+      .describe('It succeeded, and changed the addresses in `GET /clusters/{clusterId}/connect`.'),
     resumeObstacle: Problem.optional().describe(
       'Why a resume would be refused at the moment, such as a host that is down.',
     ),

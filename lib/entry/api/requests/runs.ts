@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import { changedAddresses } from '@/lib/cluster/revisions/changed-addresses';
 import { waysAfterRun, withFailedHosts } from '@/lib/cluster/state/run-ways';
 import { type Access, wantedClusters } from '@/lib/core/access';
 import { download } from '@/lib/core/http/download';
@@ -52,7 +53,9 @@ export async function runView(runId: string): Promise<Run> {
   const present = view.canResume && (await fromState(view));
   const active = activeStatuses.includes(view.status);
   const dropped = view.kind === 'drop-partitions' && !active ? await wayBack(runId) : undefined;
-  return { ...view, ...present, dropped, active, canPause: view.canWish };
+  const addresses = view.status === 'succeeded' &&
+    (await changedAddresses(runId)) && { addressesChanged: true };
+  return { ...view, ...present, ...addresses, dropped, active, canPause: view.canWish };
 }
 
 async function runPage(query: z.infer<typeof RunQuery>, { access }: { access: Access }) {

@@ -5,7 +5,7 @@ import { durationOf } from '@/lib/runs/duration';
 import { leftOutName, runNames, stepNames, warningName } from '@/lib/runs/status-names';
 import type { ClientCommand } from '../context';
 import { EXIT } from '../failure';
-import { droppedLines, resumeHint } from '../follow';
+import { connectHint, droppedLines, resumeHint } from '../follow';
 import { openWaits } from '../waits';
 import { CLUSTER, type Column, listCommand, rowsOf, STATE, timeOf } from './list';
 
@@ -62,6 +62,7 @@ export const showRun: ClientCommand = async (id, { api, out }) => {
   for (const line of openWaits(run)) out.line(line);
   if (run.changes) out.line(run.changes);
   for (const line of droppedLines(run)) out.line(line);
+  if (run.addressesChanged) out.line(connectHint(run));
   if (run.canResume) out.line(resumeHint(run));
   out.result({ run });
   return EXIT.ok;

@@ -1,0 +1,18 @@
+'use client';
+
+import type { ReactNode } from 'react';
+import { Dialog } from '@/components/ui/dialog';
+import { lazily } from '@/components/ui/lazily';
+import { Spinner } from '@/components/ui/spinner';
+import { useT } from '@/lib/core/i18n/client';
+
+const ConnectPanel = lazily(() => import('./connect-panel'), <Spinner />);
+
+export function ConnectDialog({ clusterId, onClose }: { clusterId: string; onClose: () => void }): ReactNode {
+  const t = useT();
+  return (
+    <Dialog open wide onClose={onClose} title={t({ en: 'How to connect', zh: '连接方式' })}>
+      <ConnectPanel clusterId={clusterId} />
+    </Dialog>
+  );
+}
