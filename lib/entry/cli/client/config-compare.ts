@@ -5,12 +5,14 @@ import { EXIT } from './failure';
 
 /** Exits with 1 if two clusters differ, or if their files cannot be read to show that they do not. */
 export async function compare(first: string, { api, out, args = [] }: Context): Promise<number> {
-  const [a, b] = [await api.cluster(first), await api.cluster(args[1] ?? '')];
+  const a = await api.cluster(first);
+  const b = await api.cluster(args[1] ?? '');
   const found = await api.get<Comparison>(`/clusters/${b.id}/config/compare?sourceClusterId=${a.id}`);
   const { differences, problems, notes } = found;
   const rows = differences.flatMap((row) => {
     const lines = (held: Held[]): string[] => heldLines(row, held).map((line) => line[out.locale]);
-    const [left, right] = [lines(row.source), lines(row.target)];
+    const left = lines(row.source);
+    const right = lines(row.target);
     return (left.length > right.length ? left : right).map((_, at) => [
       ...(at === 0 ? [row.role ?? kindWords[row.kind], row.name] : ['', '']),
       left[at] ?? '',

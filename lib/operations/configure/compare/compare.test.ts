@@ -120,7 +120,8 @@ test('a standalone server is compared with the controllers and data nodes, in bo
 });
 
 test('the command line counts, and an unread file is named', () => {
-  const [a, b] = [side('test', 'm1', {}), side('prod', 'mA', { 'controller.cfg:mA': 'workerNum=2' })];
+  const a = side('test', 'm1', {});
+  const b = side('prod', 'mA', { 'controller.cfg:mA': 'workerNum=2' });
   b.config.overrides.push({ alias: 'mA', name: 'maxMemSize', value: '8' });
   expect(rows(a, b)).toEqual(['controller maxMemSize command-line', 'controller workerNum']);
   Object.assign(b.config.documents[0], { source: 'stored', problem: { en: 'No route.', zh: '' } });

@@ -20,7 +20,7 @@ const LOOKS_ADDRESS = /:\/\/|\b\d{1,3}(\.\d{1,3}){3}\b|[a-z\]]:\d{2,5}\b/i;
 /** Replaces the aliases, addresses, ports and installation directories in a value with a placeholder. */
 export type Anonymise = (value: string) => string;
 
-export function anonymiser(nodes: readonly NodeSpec[], dirs: readonly string[]): Anonymise {
+export function anonymiser(nodes: readonly Omit<NodeSpec, 'settings'>[], dirs: readonly string[]): Anonymise {
   const words = new Set([...dirs, ...nodes.flatMap(({ alias, host, port }) => [alias, host, `${port}`])]);
   const choices = [...words]
     .sort((a, b) => b.length - a.length)

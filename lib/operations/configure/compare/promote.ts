@@ -48,7 +48,8 @@ function withoutValue(kind: DocumentKind, text: string, { name, chosen, others }
   const removed = namedEntries(text)
     .filter((entry) => entry.name === name && chosen.some((alias) => matchOf(entry, alias)))
     .reduceRight((left, { key, line }) => removeEntry(kind, left, key, line), text);
-  const [before, after] = [readerOf(text), readerOf(removed)];
+  const before = readerOf(text);
+  const after = readerOf(removed);
   return others.reduce((left, alias) => {
     const kept = before(alias).get(name);
     if (!kept || kept.value === after(alias).get(name)?.value) return left;
@@ -75,7 +76,8 @@ export function promotedDocuments(
   ticked: { role: Role; name: string }[],
 ): ConfigChange['documents'] {
   const { differences } = compareClusters(source, target);
-  const [from, to] = [configuredNodes(source.config), configuredNodes(target.config)];
+  const from = configuredNodes(source.config);
+  const to = configuredNodes(target.config);
   const wanted = ticked.map(({ role, name }) => {
     const row = differences.find((each) => each.role === role && each.name === name);
     if (!row || row.locked) throw refusal(name, row?.locked ? lockWords[row.locked] : noDifference);

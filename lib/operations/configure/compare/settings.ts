@@ -11,7 +11,7 @@ export interface NodeSetting {
   entry?: CfgEntry;
 }
 
-export interface ConfiguredNode extends NodeSpec {
+export interface ConfiguredNode extends Omit<NodeSpec, 'settings'> {
   /** The key of its config file. */
   key: string;
   /** By the parameter's current name. */
