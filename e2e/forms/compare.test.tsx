@@ -53,6 +53,7 @@ test('the target’s page opens its usual review once', async () => {
   expect(inputs('reviewOperation')).toMatchObject([
     { kind: 'configure', input: { clusterId: 'prod', documents } },
   ]);
+  expect(document.body.textContent).toContain('Review the change to prod');
   expect(inputs('reviewPromotion')).toEqual([
     { clusterId: 'prod', sourceClusterId: 'test', parameters: [{ role: 'datanode', name: 'dataSync' }] },
   ]);

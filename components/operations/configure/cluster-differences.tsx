@@ -55,7 +55,9 @@ export function ClusterDifferences({ source, target, brought }: Props): ReactNod
         name="reviewPromotion"
         input={{ ...pair, parameters }}
         title={label}
-        done={putUp}
+        done={(change) =>
+          putUp(change, t({ en: `Review the change to ${target.name}`, zh: `预览对 ${target.name} 的变更` }))
+        }
         // The address forgets the rows, so that a reload does not open the review again.
         onArrival={
           ticked.join() === brought.join()

@@ -39,13 +39,15 @@ export interface ConfigSession {
   discard: (key?: string) => void;
   update: (change: (session: Session) => Session) => void;
   reviewing: boolean;
+  /** Replaces the title of the review that `putUp` has opened. */
+  reviewTitle: string | undefined;
   openReview: () => void;
   closeReview: () => void;
   /**
    * Replaces the pending edits with a change and opens its review. Shows an error instead if the user has made
    * further edits since this function was created.
    */
-  putUp: (change: ConfigChange) => Promise<void>;
+  putUp: (change: ConfigChange, title?: string) => Promise<void>;
   refetch: () => void;
 }
 
@@ -80,11 +82,11 @@ interface Props {
 export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) {
   const storageKey = `deck-config:${userId}:${clusterId}`;
   const { value: session, update } = useTabState(storageKey, emptySession);
-  const [reviewing, setReviewing] = useState(false);
+  const [review, setReview] = useState<{ title?: string | undefined }>();
   const toast = useToast();
   const locale = useLocale();
-  const openReview = useCallback(() => setReviewing(true), []);
-  const closeReview = useCallback(() => setReviewing(false), []);
+  const openReview = useCallback(() => setReview({}), []);
+  const closeReview = useCallback(() => setReview(undefined), []);
   const editing = Object.keys(session.drafts).length > 0;
   const { data, error, isFetching, refetch } = useRequest(
     'getConfig',
@@ -98,7 +100,7 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
   );
 
   const putUp = useCallback(
-    async (change: ConfigChange) => {
+    async (change: ConfigChange, title?: string) => {
       // The change may be based on files newer than the ones loaded here.
       const now = await refetch();
       let isUp = false;
@@ -107,10 +109,10 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
         isUp = next !== undefined;
         return next ?? before;
       });
-      if (isUp) openReview();
+      if (isUp) setReview({ title });
       else toast('error', pick(editedMeanwhile, locale));
     },
-    [refetch, update, openReview, session, toast, locale],
+    [refetch, update, session, toast, locale],
   );
 
   useEffect(() => {
@@ -140,7 +142,8 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
       editMany,
       discard: (key) => update((before) => without(before, key)),
       update,
-      reviewing,
+      reviewing: review !== undefined,
+      reviewTitle: review?.title,
       openReview,
       closeReview,
       putUp,
@@ -155,7 +158,7 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
     mayEdit,
     session,
     update,
-    reviewing,
+    review,
     openReview,
     closeReview,
     putUp,

@@ -33,7 +33,7 @@ const changedLines = (diff: DocumentDiff): DocumentDiff => ({
 
 function Review() {
   const t = useT();
-  const { clusterId, session, update, closeReview } = useConfig();
+  const { clusterId, session, update, closeReview, reviewTitle } = useConfig();
   const [moving, setMoving] = useState<{ offer: MoveOffer; isOnlyEdit: boolean }>();
   const { note, revertOf } = session;
   const change = { ...changeOf(clusterId, session), note: '' };
@@ -59,7 +59,7 @@ function Review() {
       onNote={(typed) => update((before) => ({ ...before, note: typed }))}
       title={
         revertOf === undefined
-          ? t({ en: 'Review the change', zh: '预览变更' })
+          ? (reviewTitle ?? t({ en: 'Review the change', zh: '预览变更' }))
           : t({ en: `Review: revert to revision ${revertOf}`, zh: `预览：恢复修订 ${revertOf}` })
       }
       verb={(review) =>

@@ -97,6 +97,7 @@ describe('printed commands', () => {
       logs: [[NAME, 'datanode1']],
       apply: [['my cluster.yaml']],
       pullConfig: [['my dir', NAME]],
+      compareConfig: [[NAME, 'prod']],
       takeOver: [['[::1]:2222', NAME]],
       changeAddress: [[NAME, '10.0.0.1', '10.0.0.9']],
       resetPassword: [[NAME]],
