@@ -19,7 +19,10 @@ export function withClient(): (flags?: Flags, role?: RoleName) => Recorded {
   const tokens = { viewer: '', operator: '', administrator: '' };
   const server = createServer(async (request, response) => {
     const { method, headers, url } = request;
+    const left = new AbortController();
+    response.once('close', () => response.writableFinished || left.abort());
     const init = {
+      signal: left.signal,
       method,
       headers,
       duplex: 'half',

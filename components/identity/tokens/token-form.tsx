@@ -52,12 +52,15 @@ export function TokenForm({
         <WordOptions words={roleNames} of={roles.filter((each) => hasRole(highestRole, each))} />
       </SelectField>
       {hasRole(role, 'operator') ? (
-        <CheckboxField {...form.box('runsScripts')} label={{ en: 'Can run scripts', zh: '允许执行脚本' }}>
-          {t({
-            en: 'Needed for “deck query”. Scripts can read, change and delete data, as on the Query page.',
-            zh: '“deck query”需要此权限。与“查询”页一样，脚本可以读取、修改和删除数据。',
-          })}
-        </CheckboxField>
+        <div className="flex flex-col gap-1">
+          <CheckboxField {...form.box('runsScripts')} label={{ en: 'Can run scripts', zh: '允许执行脚本' }} />
+          <p className="text-muted text-xs">
+            {t({
+              en: 'Needed for “deck query”. Scripts can read, change and delete data, as on the Query page.',
+              zh: '“deck query”需要此权限。与“查询”页一样，脚本可以读取、修改和删除数据。',
+            })}
+          </p>
+        </div>
       ) : null}
       <SelectField
         label={{ en: 'Clusters', zh: '集群' }}

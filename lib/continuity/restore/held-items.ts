@@ -66,11 +66,13 @@ async function tokens(): Promise<HeldItem[]> {
     include: { tokenOwner: { select: { name: true } } },
     orderBy: [{ name: 'asc' }, { id: 'asc' }],
   });
-  return rows.map(({ id, name, role, tokenOwner: { name: owner } }) => ({
+  return rows.map(({ id, name, role, runsScripts, tokenOwner: { name: owner } }) => ({
     kind: 'token',
     id,
     title: { en: `API token ${name} of ${owner}`, zh: `${owner} 的 API 令牌 ${name}` },
-    detail: roleWords(role),
+    detail: runsScripts
+      ? { en: `${roleWords(role).en}, can run scripts`, zh: `${roleWords(role).zh}，允许执行脚本` }
+      : roleWords(role),
   }));
 }
 

@@ -110,12 +110,17 @@ function isSkipped(name: string, installed: boolean): boolean {
   );
 }
 
-/** Reads and decodes a file. Throws `UsageError` with its name if it is too large, or not a text file. */
-export async function readDecoded(file: string): Promise<DecodedText> {
+/** Reads and decodes a file, or `source` under that name. Throws `UsageError` with its name if it is too large, or not a text file. */
+export async function readDecoded(file: string, source?: AsyncIterable<Buffer>): Promise<DecodedText> {
   const chunks: Buffer[] = [];
+  let size = 0;
   try {
     // Bounded as a stream, because a pipe has no size.
-    for await (const chunk of createReadStream(file, { end: LARGEST_FILE })) chunks.push(chunk);
+    for await (const chunk of source ?? createReadStream(file)) {
+      chunks.push(chunk);
+      size += chunk.length;
+      if (size > LARGEST_FILE) break;
+    }
   } catch (error) {
     // A failed read, unlike a failed open, does not say which file it was.
     throw Object.assign(error as Error, { path: file });

@@ -12,6 +12,13 @@ export interface ScriptOutcome<Result = DdbValue> {
   durationMs: number;
 }
 
+/** Adds a printed message within the limits, and returns whether all of it was kept. */
+export function keepPrint(prints: string[], text: string): boolean {
+  if (prints.length >= MAX_PRINTS) return false;
+  prints.push(text.length > MAX_PRINT_CHARS ? `${text.slice(0, MAX_PRINT_CHARS)}…` : text);
+  return text.length <= MAX_PRINT_CHARS;
+}
+
 /** Runs a script. Returns its printed output, its result as the client's raw object, and its duration in ms. */
 export async function runScript(
   session: Session,
@@ -20,8 +27,7 @@ export async function runScript(
 ): Promise<ScriptOutcome<DdbObj>> {
   const prints: string[] = [];
   const onPrint = (text: string) => {
-    if (prints.length < MAX_PRINTS)
-      prints.push(text.length > MAX_PRINT_CHARS ? `${text.slice(0, MAX_PRINT_CHARS)}…` : text);
+    keepPrint(prints, text);
     options.onPrint?.(text);
   };
   const start = performance.now();

@@ -138,11 +138,11 @@ function withDoubt(error: unknown): unknown {
   return new DdbError(error.code, { ...error.text, ...error.detail, remedy });
 }
 
-const stopped = (by: string, error: unknown) =>
+export const stopped = (by: string, error?: unknown): DdbError =>
   new DdbError('DDB-CANCELLED', {
     en: `Cancelled by ${by}.`,
     zh: `已由 ${by} 取消。`,
-    seen: toAppError(error).detail.seen,
+    seen: error ? toAppError(error).detail.seen : undefined,
   });
 
 /**
@@ -211,13 +211,19 @@ export async function someShell(
     : openShell(owner, connect, place, login);
 }
 
+export interface ScriptHooks extends Pick<RunOptions, 'onPrint'> {
+  /** Called just before the script is sent. If it throws, the script does not run. */
+  onOpen?(shellId: string): void;
+}
+
 /** Runs a script and returns the shell's id with the result. It never resends a script, because a lost connection hides how far it got. Throws as `openShell` and `runInShell`. */
 export async function runInSomeShell(
   { script, ...wanted }: WantedShell & { script: string },
   connect: () => Promise<DdbSession>,
-  options: RunOptions = {},
+  { onOpen, ...options }: RunOptions & ScriptHooks = {},
 ): Promise<ScriptOutcome & { shellId: string }> {
   const shellId = await someShell(wanted, connect);
+  onOpen?.(shellId);
   return { shellId, ...(await runInShell(shellId, wanted.owner, script, options)) };
 }
 
@@ -275,7 +281,7 @@ export async function cancelShell(id: string, owner: string, by: string): Promis
 
 /** Closes the shells that match and cancels their scripts on behalf of `by`. */
 export async function endShells(
-  matches: (shell: Pick<Shell, 'owner' | 'place' | 'login'>) => boolean,
+  matches: (shell: Pick<Shell, 'id' | 'owner' | 'place' | 'login'>) => boolean,
   by: string,
 ): Promise<void> {
   await Promise.all(

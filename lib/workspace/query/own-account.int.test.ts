@@ -1,14 +1,21 @@
 // @needs hosts=1
 
-import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { endStreamsOfSession } from '@/lib/identity/auth/streams';
 import { updateUser } from '@/lib/identity/auth/update-user';
+import { createToken } from '@/lib/identity/tokens/tokens';
 import * as working from '@/lib/monitoring/status/working-nodes';
 import { db } from '@/lib/platform/db/client';
+import { addToken } from '@/lib/testing/access/api';
 import { lockCluster } from '@/lib/testing/access/scene';
+import { builtCommand } from '@/lib/testing/built-command';
+import { withClient } from '@/lib/testing/client-context';
 import { id, withDeployed } from '@/lib/testing/configured';
 import { outcome } from '@/lib/testing/outcome';
 import { sandboxSpec } from '@/lib/testing/sandbox';
@@ -24,7 +31,7 @@ import {
   requireMayRenew,
   setOwnAccounts,
 } from './own-account';
-import { clusterDatabases, openClusterShell, runClusterScript, variablesOf } from './shell';
+import { clusterDatabases, openClusterShell, runClusterScript, usersOnNode, variablesOf } from './shell';
 import { functionWords } from './words';
 
 // No poller runs in this test, and all nodes are up.
@@ -148,4 +155,121 @@ test('losing the operator role on a cluster closes the user’s sessions there',
   expect(await outcome(variablesOf(shellId, otto.id))).toBe('done');
   await updateUser({ id: otto.id, clusters: {} }, admin);
   expect(await outcome(variablesOf(shellId, otto.id))).toBe('SHELL-GONE');
+});
+
+describe('deck query', () => {
+  const client = withClient();
+  let bundle: string;
+  let token: string;
+  beforeAll(async () => {
+    bundle = await builtCommand();
+    token = await addToken('operator', 'operator', null, true);
+  });
+
+  function start(args: string[], more = {}, input: string | Buffer = '') {
+    const env = { ...client().env, DECK_TOKEN: token, ...more };
+    const child = spawn(process.execPath, [bundle, 'query', 'demo', ...args], { env });
+    child.stdin.end(input);
+    return child;
+  }
+  async function deck(...given: Parameters<typeof start>) {
+    const child = start(...given);
+    const [out, err, [code]] = await Promise.all([
+      child.stdout.toArray(),
+      text(child.stderr),
+      once(child, 'close'),
+    ]);
+    return { out: Buffer.concat(out).toString(), err, code };
+  }
+  const lastScript = () =>
+    db().auditEntry.findFirst({ where: { action: 'cluster.script' }, orderBy: { id: 'desc' } });
+  const sessions = async () =>
+    [...(await usersOnNode(id, 'datanode1')).values()].filter((name) => name === 'operator');
+
+  test('needs a token with the right, which a viewer token cannot get', async () => {
+    const refused = await deck(['1'], client().env);
+    expect(refused).toMatchObject({ code: 3, out: '', err: expect.stringContaining('“Can run scripts”') });
+    const input = { name: 'v', role: 'viewer', clusterIds: null, days: 1, runsScripts: true } as const;
+    expect(await outcome(createToken(input, { userId: 'operator', userName: 'operator' }))).toBe('INVALID');
+  });
+
+  test('prints values exactly in each format, and never a control character', async () => {
+    const script =
+      'print("hi")\r\ntable(["中文", "=1", "token=A\x1b"] as s, [9007199254740993, NULL, -1] as n)';
+    const [table, csv, json] = await Promise.all([
+      deck([script]),
+      deck(['--csv'], {}, Buffer.from(`\ufeff${script}`, 'utf16le')),
+      deck(['-', '--json'], {}, `\ufeff${script}`),
+    ]);
+    expect(table.out).toBe(
+      'hi\ns              n\n中文           9007199254740993\n=1             NULL\ntoken=A\\u{1b}  -1\n',
+    );
+    expect(csv.out).toBe("\ufeffs,n\r\n中文,9007199254740993\r\n'=1,\r\ntoken=A\\u{1b},-1\r\n");
+    expect(csv.err).toMatch(/^hi\nControl characters/m);
+    expect(JSON.parse(json.out)).toMatchObject({
+      prints: ['hi'],
+      rows: [
+        ['中文', '9007199254740993'],
+        ['=1', null],
+        ['token=A\x1b', -1],
+      ],
+    });
+    expect((await deck(['"a b"'])).out).toBe('a b\n');
+    await expect.poll(sessions).toEqual([]);
+  });
+
+  test('gives all rows, says when it does not, and survives a closed pipe', async () => {
+    const [table, csv, nested] = await Promise.all([
+      deck(['1..12000']),
+      deck(['1..12000', '--csv']),
+      deck(['[1..12000, "a"]', '--csv']),
+    ]);
+    expect(table).toMatchObject({ code: 0, err: expect.stringContaining('first 1000 of 12000 rows') });
+    expect(csv.out.trim().split('\r\n').slice(1)).toEqual(
+      Array.from({ length: 12_000 }, (_, at) => `${at + 1}`),
+    );
+    expect(nested).toMatchObject({ code: 1, err: expect.stringContaining('incomplete') });
+    const piped = start(['1..200000', '--csv']);
+    piped.stdout.destroy();
+    expect(await once(piped, 'close')).toEqual([0, null]);
+    await expect.poll(sessions).toEqual([]);
+  });
+
+  test('shows the server’s error after what was printed, and refuses bad input', async () => {
+    const [failed, ...refused] = await Promise.all([
+      deck(['print("before")\nthrow "broken"']),
+      deck([], {}, Buffer.from([0x31, 0xff, 0x20])),
+      deck(['']),
+      deck(['1', '--node', 'controller1']),
+      deck(['1', '--user', 'eve']),
+    ]);
+    expect(failed).toMatchObject({ code: 1, out: 'before\n', err: expect.stringContaining('broken') });
+    expect(refused.map(({ code }) => code)).toEqual([2, 2, 2, 2]);
+  });
+
+  test('Ctrl-C cancels the script on the server', async () => {
+    const child = start(['sleep(170000)']);
+    await expect.poll(sessions, { timeout: 30_000 }).toHaveLength(1);
+    child.kill('SIGINT');
+    await expect
+      .poll(lastScript, { timeout: 30_000 })
+      .toMatchObject({
+        outcome: 'failed',
+        details: { outcome: { en: expect.stringContaining('Cancelled') } },
+      });
+    await expect.poll(() => db().auditEntry.count({ where: { action: 'cluster.script-cancel' } })).toBe(1);
+  });
+
+  test('uses a personal account for one command only, and obeys the lock', async () => {
+    const unlock = await lockCluster({ clusterId: id });
+    onTestFinished(unlock);
+    expect(await deck(['1'])).toMatchObject({ code: 3, err: expect.stringContaining('CHANGE-LOCKED') });
+    await setOwnAccounts({ clusterId: id, on: false, operators: true }, admin);
+    const own = { DOLPHINDB_USER: 'eve', DOLPHINDB_PASSWORD: 'Another-4711' };
+    expect((await deck([], own, 'x = "Another-4711"\ngetCurrentSessionAndUser()')).out).toContain('eve');
+    expect(JSON.stringify(await lastScript())).toMatch(/"account":"eve".*\*\*\*/);
+    expect(await deck(['1'])).toMatchObject({ code: 2, err: expect.stringContaining('DOLPHINDB_PASSWORD') });
+    const wrong = await deck(['1'], { ...own, DOLPHINDB_PASSWORD: 'wrong' });
+    expect(wrong).toMatchObject({ code: 3, err: expect.stringContaining('QUERY-LOGIN-REJECTED') });
+  });
 });

@@ -140,6 +140,22 @@ export async function requireScriptsAllowed(clusterId: string, ownUser: string |
     await changeLock()?.beforeChange(clusterId);
 }
 
+/** Throws QUERY-NO-NODE. */
+export async function firstQueryNode(clusterId: string): Promise<NodeArgs> {
+  const [node] = (await workingNodes(clusterId)).filter(runsQueries);
+  if (!node) {
+    throw new AppError('QUERY-NO-NODE', {
+      en: 'No node that runs queries is up.',
+      zh: '可执行查询的节点均未运行。',
+      remedy: {
+        en: 'Start one on the Overview tab.',
+        zh: '请在“概览”页启动节点。',
+      },
+    });
+  }
+  return node;
+}
+
 export const OwnLoginInput = OfCluster.extend({
   user: z.string().trim().min(1).max(100),
   password: z.string().min(1).max(200),
@@ -157,17 +173,7 @@ export async function logIn(
     select: { name: true, consoleUser: true },
   });
   const { spec } = await resolveCluster(clusterId);
-  const [node] = (await workingNodes(clusterId)).filter(runsQueries);
-  if (!node) {
-    throw new AppError('QUERY-NO-NODE', {
-      en: 'No node that runs queries is up.',
-      zh: '可执行查询的节点均未运行。',
-      remedy: {
-        en: 'Start one on the Overview tab.',
-        zh: '请在“概览”页启动节点。',
-      },
-    });
-  }
+  const node = await firstQueryNode(clusterId);
   const details = { account: account.user };
   const record: AuditRecord = {
     action: 'cluster.query-login',

@@ -1,4 +1,5 @@
 import 'server-only';
+import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { ClusterProgress } from '@/lib/cluster/records/schemas';
@@ -15,6 +16,7 @@ import {
   cancelShell,
   noteStopped,
   runInSomeShell,
+  type ScriptHooks,
   shellOutcome,
   shellOwners,
   shellPage,
@@ -91,6 +93,8 @@ export async function openClusterShell(wanted: OnNode, requester: Requester): Pr
   return { shellId: await someShell(shell, () => connectTo(wanted, account)) };
 }
 
+export const Script = z.string().min(1).max(100_000);
+
 export interface ScriptRequest extends OnNode {
   script: string;
   /** Which wizard step this completes when it succeeds. */
@@ -125,6 +129,7 @@ export async function runClusterScript(
   request: ScriptRequest,
   requester: Requester,
   actor: Actor,
+  hooks: ScriptHooks = {},
 ): Promise<ScriptAnswer> {
   const { name } = await resolveCluster(request.clusterId);
   const account = await queryAccount(request.clusterId, requester);
@@ -152,7 +157,7 @@ export async function runClusterScript(
     const { shellId, script } = request;
     const connect = () => connectTo(request, account);
     const wanted = { shellId, owner: requester.id, script, place: locationOf(request), login: own?.id };
-    const answer = await runInSomeShell(wanted, connect, { timeoutMs: scriptMs });
+    const answer = await runInSomeShell(wanted, connect, { ...hooks, timeoutMs: scriptMs });
     await remember(request);
     await end('ok');
     return answer;
@@ -227,11 +232,13 @@ export const lastAnswer = async (shellId: string, owner: string): Promise<Script
   shellId,
 });
 
-const exportRows = 5000;
+/** Returns one batch of a shell's last result. Throws SHELL-GONE. */
+export const exportPage = (shellId: string, owner: string, offset: number): DdbValue =>
+  shellPage(shellId, owner, { offset, limit: 5000 });
 
 /** Returns a shell's whole last result as CSV, in batches of rows. Throws SHELL-GONE. */
 export const resultCsv = (shellId: string, owner: string): Generator<string> =>
-  csvOf((offset) => shellPage(shellId, owner, { offset, limit: exportRows }));
+  csvOf((offset) => exportPage(shellId, owner, offset));
 
 /** Returns a shell's last result as chart points, or undefined if it is not tabular. Throws SHELL-GONE. */
 export const resultPoints = (shellId: string, owner: string): Points | undefined =>

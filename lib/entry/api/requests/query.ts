@@ -4,9 +4,11 @@ import { z } from 'zod';
 import { ownAccountsOf } from '@/lib/cluster/records/query-access';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { download } from '@/lib/core/http/download';
+import { webStream } from '@/lib/core/http/web-stream';
 import type { Subject } from '@/lib/core/subjects';
 import { versionOf } from '@/lib/core/versions';
 import { historyOf } from '@/lib/workspace/query/history';
+import { OneScriptInput, runOneScript, scriptTarget } from '@/lib/workspace/query/one-script';
 import {
   logIn,
   logOut,
@@ -22,6 +24,7 @@ import {
   resultCsv,
   resultPoints,
   runClusterScript,
+  Script,
   scriptPage,
   variablesOf,
 } from '@/lib/workspace/query/shell';
@@ -39,6 +42,7 @@ const read = { method: 'GET', role: 'operator' } as const;
 const subjects: Subject[] = ['accounts'];
 const write = { method: 'POST', role: 'operator', subjects } as const;
 const setting = { path: '/clusters/{clusterId}/query-accounts', tag: 'DolphinDB accounts' } as const;
+const byToken = { tag: 'Scripts', runsScripts: true } as const;
 
 export const query = {
   getQueryAccounts: request({
@@ -91,10 +95,37 @@ export const query = {
     exempt: 'checks-itself',
     audit: 'cluster.script',
     input: InShell.extend({
-      script: z.string().min(1).max(100_000),
+      script: Script,
       completes: z.enum(['database', 'query']).optional(),
     }),
     run: (script, actor, { user }) => runClusterScript(script, user, actor),
+  }),
+  checkScript: request({
+    ...write,
+    ...byToken,
+    path: '/clusters/{clusterId}/script/check',
+    summary: 'Get the node that a script would run on, and whether it needs a login',
+    exempt: 'reads',
+    reviews: 'cluster.script',
+    input: OneScriptInput.pick({ alias: true }),
+    output: z.object({ node: z.string(), needsLogin: z.boolean() }),
+    run: (wanted, _, { user }) => scriptTarget(wanted, user),
+  }),
+  runOneScript: request({
+    ...write,
+    ...byToken,
+    path: '/clusters/{clusterId}/script',
+    summary: 'Run a DolphinDB script in a new session',
+    description:
+      'Responds when the script has ended. The event `result` has `node`, `prints`, `arePrintsCut`, `form`, `columns`, `total` and `durationMs`. If DolphinDB failed, it has `error`, and the status is still 200. Events named `rows` follow until `total` rows are sent. Closing the connection cancels the script. Do not retry automatically.',
+    exempt: 'checks-itself',
+    audit: 'cluster.script',
+    input: OneScriptInput,
+    download: 'text/event-stream',
+    run: async (script, actor, { user, signal }) =>
+      new Response(webStream(await runOneScript(script, user, actor, signal)), {
+        headers: { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' },
+      }),
   }),
   cancelScript: request({
     ...write,

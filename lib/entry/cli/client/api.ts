@@ -145,10 +145,15 @@ export class Api {
     }
   }
 
-  /** Yields the fields of each server-sent event, until Deck closes the stream or `signal` is aborted. */
-  async *events(path: string, signal: AbortSignal): AsyncGenerator<Record<string, string | undefined>> {
+  /** Yields the fields of each server-sent event, until Deck closes the stream or `signal` is aborted. A `change` is posted, and never retried. */
+  async *events(
+    path: string,
+    signal: AbortSignal,
+    change?: object,
+  ): AsyncGenerator<Record<string, string | undefined>> {
     try {
-      const { sent, response } = await this.open({ method: 'GET', path, signal });
+      const body = change && { ...change, note: this.options.note };
+      const { sent, response } = await this.open({ method: body ? 'POST' : 'GET', path, body, signal });
       sent.setTimeout(TIMEOUT_MS.GET, () => sent.destroy());
       if (!response.headers['content-type']?.startsWith('text/event-stream'))
         throw this.rejection(response, parsed(await text(response))?.error);
@@ -232,6 +237,7 @@ export class Api {
       signal: signal ?? (file ? undefined : AbortSignal.timeout(TIMEOUT_MS[method])),
     };
     const sent = (url.protocol === 'https:' ? https : http).request(`${url}${path}`, options);
+    if (signal) sent.setTimeout(TIMEOUT_MS.POST, () => sent.destroy());
     if (file) stream(file, sent);
     else sent.end(body && JSON.stringify(body));
     const [response] = (await once(sent, 'response')) as [IncomingMessage];

@@ -20,6 +20,16 @@ const FLAG_OF: Record<string, string> = {
 const widthOf = (text: string): number =>
   text.length + (text.match(/[\u2e80-\u9fff\uff00-\uff60]/g)?.length ?? 0);
 
+/** Returns rows as lines with aligned columns, and with control characters made visible. */
+export function aligned(rows: string[][]): string[] {
+  const cells = rows.map((row) => row.map((cell) => visible(cell)));
+  const widths = (cells[0] ?? []).map((_, at) =>
+    cells.reduce((most, row) => Math.max(most, widthOf(row[at] ?? '')), 0),
+  );
+  const padded = (cell: string, at: number) => cell + ' '.repeat((widths[at] ?? 0) - widthOf(cell));
+  return cells.map((row) => row.map(padded).join('  ').trimEnd());
+}
+
 /** Standard output gets the result, and standard error gets progress. With --json, the result is one JSON document. */
 export class Output {
   private document: object | undefined;
@@ -49,12 +59,7 @@ export class Output {
   }
 
   table(rows: (Text | string)[][]): void {
-    const cells = rows.map((row) => row.map((cell) => visible(this.t(cell))));
-    const widths = (cells[0] ?? []).map((_, at) =>
-      cells.reduce((most, row) => Math.max(most, widthOf(row[at] ?? '')), 0),
-    );
-    const padded = (cell: string, at: number) => cell + ' '.repeat((widths[at] ?? 0) - widthOf(cell));
-    for (const row of cells) this.line(row.map(padded).join('  ').trimEnd());
+    for (const line of aligned(rows.map((row) => row.map((cell) => this.t(cell))))) this.line(line);
   }
 
   progress(text: Remedy | string): void {

@@ -1,12 +1,12 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ReadStream } from 'node:tty';
 
 /** The terminal hands over what it holds within one turn of the event loop. This allows for a busy machine. */
 const DRAIN_MS = 50;
 
 /** Raw mode also releases a line that was typed without Enter. */
-async function discardTypedAhead(): Promise<void> {
-  const { stdin } = process;
+async function discardTypedAhead(stdin: ReadStream): Promise<void> {
   const discard = (typed: Buffer): void => {
     if (typed.includes('\x03')) process.kill(process.pid, 'SIGINT');
   };
@@ -16,11 +16,14 @@ async function discardTypedAhead(): Promise<void> {
 }
 
 /** Asks on the terminal. Only what is typed after the question answers it. Returns undefined at the end of input. */
-export async function answerTo(question: string): Promise<string | undefined> {
-  await discardTypedAhead();
-  if (process.stdin.readableEnded) return undefined;
+export async function answerTo(
+  question: string,
+  input: ReadStream = process.stdin,
+): Promise<string | undefined> {
+  await discardTypedAhead(input);
+  if (input.readableEnded) return undefined;
   // The terminal itself edits the line, so Ctrl-C stays a signal.
-  const reader = createInterface({ input: process.stdin, terminal: false });
+  const reader = createInterface({ input, terminal: false });
   const next = reader[Symbol.asyncIterator]().next();
   process.stderr.write(question);
   const { value } = await next.finally(() => reader.close());

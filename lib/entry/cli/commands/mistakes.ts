@@ -16,6 +16,7 @@ const HABITS: Record<string, string[]> = {
   upgrade: ['update'],
   restart: ['reload'],
   logs: ['tail'],
+  query: ['sql', 'exec'],
   login: ['auth', 'connect'],
   lint: ['check', 'validate'],
   'take-over': ['import', 'adopt'],
