@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { Badge, ToneIcon } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useHostName } from '@/components/ui/host-names';
 import { type HostVersion, type Lane, lanesOf, type Phase, versionNow } from '@/lib/cluster/rollout/lanes';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -79,7 +80,8 @@ function LaneRow({ lane, run, lines, versions, now, chosen, onChoose }: Props & 
   const steps = lane.phases.flatMap((phase) => phase.steps);
   const { tone, text } = wordsOfSteps({ status: lane.status, steps });
   const fixed = lane.isHost ? undefined : laneNames[lane.name];
-  const name = fixed ? t(fixed) : lane.name;
+  const nameOf = useHostName();
+  const name = fixed ? t(fixed) : nameOf(lane.name);
   const brief = !lane.isHost && lane.name !== 'cluster';
   const version = lane.isHost ? versions[lane.name] : undefined;
   return (

@@ -3,9 +3,11 @@ import type { ComponentProps, ReactNode } from 'react';
 import { cache } from 'react';
 import { RunPage } from '@/components/runs/run-page';
 import { DroppedPartitions } from '@/components/table-backups/restore/dropped-partitions';
+import { HostNames } from '@/components/ui/host-names';
 import { runLayout } from '@/lib/cluster/rollout/run-layout';
 import { hasRole, type RoleName } from '@/lib/core/roles';
 import { resultOfRun } from '@/lib/entry/pages/run-result';
+import { hostNames } from '@/lib/inventory/hosts/names';
 import { wayBack } from '@/lib/old-data/drop/way-back';
 import { runVersions } from '@/lib/operations/upgrade/run-versions';
 import { getRunPlan, getRunView } from '@/lib/runs/queries';
@@ -40,23 +42,32 @@ export async function RunSection({ runId, clusterId, role, ...rest }: Props): Pr
   const isCutShort =
     run.kind === 'drop-partitions' && run.status !== 'succeeded' && !activeStatuses.includes(run.status);
   const dropped = isCutShort ? await wayBack(runId) : undefined;
+  const steps = run.stages.flatMap((stage) => stage.steps);
+  const recorded = await hostNames(steps.map(({ hostId, host }) => ({ hostId, address: host })));
+  const hosts = [...cluster.hostList, ...[...recorded].map(([address, name]) => ({ address, name }))];
   return (
-    <RunPage
-      key={runId}
-      initial={run}
-      versions={versions}
-      result={result}
-      Dropped={DroppedPartitions}
-      otherwise={
-        dropped && (
-          <DroppedPartitions clusterId={clusterId} dropped={dropped} mayOperate={hasRole(role, 'operator')} />
-        )
-      }
-      layout={cluster.destroyed || run.kind === 'destroy' ? undefined : runLayout(plan, cluster.spec)}
-      mayOperate={hasRole(role, 'operator')}
-      maySkip={hasRole(role, 'administrator')}
-      undo={run.status === 'succeeded' ? undefined : undoOf(plan)}
-      {...rest}
-    />
+    <HostNames hosts={hosts}>
+      <RunPage
+        key={runId}
+        initial={run}
+        versions={versions}
+        result={result}
+        Dropped={DroppedPartitions}
+        otherwise={
+          dropped && (
+            <DroppedPartitions
+              clusterId={clusterId}
+              dropped={dropped}
+              mayOperate={hasRole(role, 'operator')}
+            />
+          )
+        }
+        layout={cluster.destroyed || run.kind === 'destroy' ? undefined : runLayout(plan, cluster.spec)}
+        mayOperate={hasRole(role, 'operator')}
+        maySkip={hasRole(role, 'administrator')}
+        undo={run.status === 'succeeded' ? undefined : undoOf(plan)}
+        {...rest}
+      />
+    </HostNames>
   );
 }

@@ -6,6 +6,7 @@ import { useShownNodes } from '@/components/monitoring/status/use-shown-nodes';
 import { NodeActions } from '@/components/operations/cluster-actions/node-actions';
 import { Button } from '@/components/ui/button';
 import { Drawer } from '@/components/ui/drawer';
+import { HostName } from '@/components/ui/host-names';
 import { lazily } from '@/components/ui/lazily';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
@@ -44,7 +45,7 @@ function Facts({ clusterId, node, hostId }: Pick<Props, 'clusterId' | 'node' | '
       name: { en: 'Host', zh: '主机' },
       value: hostId ? (
         <Link className="text-accent hover:underline" href={`/hosts/${hostId}`}>
-          {node.host}
+          <HostName address={node.host} />
         </Link>
       ) : (
         node.host

@@ -3,6 +3,7 @@
 import { Cpu, Database, Network, Server, Wrench } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/ui/button';
+import { useHostName } from '@/components/ui/host-names';
 import { useT } from '@/lib/core/i18n/client';
 import type { DdbRole } from '@/lib/core/perf-columns';
 import { counted } from '@/lib/core/text';
@@ -39,18 +40,17 @@ const icons: Partial<Record<DdbRole, typeof Cpu>> = { controller: Network, agent
 function Card<N extends PictureNode>({ card, node }: Parts<N> & { card: HostCard<N> }): ReactNode {
   const t = useT();
   const [isOpen, setOpen] = useState(false);
-  const { address, name, shown, folded } = card;
+  const { address, shown, folded } = card;
+  const name = useHostName()(address);
   return (
     <section
-      aria-label={name ?? address}
+      aria-label={name}
       className="@container flex flex-col overflow-hidden rounded-md border border-line bg-panel"
     >
       <p className="flex flex-wrap items-center gap-x-2 border-line border-b px-2.5 py-1.5">
         <Server aria-hidden className="@max-2xs:hidden size-4 shrink-0 text-muted" />
-        <strong className="truncate font-semibold">{name ?? address}</strong>
-        {name && name !== address ? (
-          <span className="truncate font-mono text-xs text-muted">{address}</span>
-        ) : null}
+        <strong className="truncate font-semibold">{name}</strong>
+        {name !== address ? <span className="truncate font-mono text-xs text-muted">{address}</span> : null}
       </p>
       <ul className="grid @2xl:grid-cols-2 grid-cols-1 gap-x-8 px-2.5 py-1 empty:hidden">
         {[...shown, ...(isOpen ? folded : [])].map((each) => {

@@ -2,6 +2,7 @@
 
 import { Badge, type Tone } from '@/components/ui/badge';
 import { CodeLink } from '@/components/ui/code-link';
+import { HostName } from '@/components/ui/host-names';
 import { Td } from '@/components/ui/table';
 import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
 import { useT } from '@/lib/core/i18n/client';
@@ -65,7 +66,9 @@ export function ServiceRows({ host }: { host: ServicesHost }) {
   if (host.error || !host.systemd) {
     return (
       <tr>
-        <Td className="font-mono">{host.address}</Td>
+        <Td className="font-mono">
+          <HostName address={host.address} />
+        </Td>
         <Td colSpan={4}>
           {host.error ? (
             <span className="text-failed">
@@ -85,7 +88,9 @@ export function ServiceRows({ host }: { host: ServicesHost }) {
     const { tone, text } = stateOf(service);
     return (
       <tr key={service.alias}>
-        <Td className="font-mono">{host.address}</Td>
+        <Td className="font-mono">
+          <HostName address={host.address} />
+        </Td>
         <Td>{service.alias}</Td>
         <Td className="font-mono text-sm">{service.unit}</Td>
         <Td>

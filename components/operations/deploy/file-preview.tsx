@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { CopyButton } from '@/components/ui/copy-button';
 import { cx } from '@/components/ui/cx';
+import { useHostName } from '@/components/ui/host-names';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { Expansion, RenderedFile } from '@/lib/operations/deploy/check-draft';
@@ -12,9 +13,10 @@ const idOf = (file: RenderedFile) => `${file.address}/${file.installation}/${fil
 /** The files as they will be written on each host, and how wildcards expand. */
 export function FilePreview({ files, expansions }: { files: RenderedFile[]; expansions: Expansion[] }) {
   const t = useT();
+  const nameOf = useHostName();
   const [chosen, setChosen] = useState<string>();
   const file = files.find((f) => idOf(f) === chosen) ?? files[0];
-  const hosts = [...new Set(files.map((f) => f.host))];
+  const hosts = [...new Set(files.map((f) => f.address))];
   return (
     <Panel title={t({ en: 'File preview', zh: '文件预览' })}>
       <details>
@@ -25,10 +27,10 @@ export function FilePreview({ files, expansions }: { files: RenderedFile[]; expa
           <ul className="border-line border-r p-2 text-sm">
             {hosts.map((host) => (
               <li key={host}>
-                <p className="px-2 pt-1 font-medium">{host}</p>
+                <p className="px-2 pt-1 font-medium">{nameOf(host)}</p>
                 <ul>
                   {files
-                    .filter((f) => f.host === host)
+                    .filter((f) => f.address === host)
                     .map((f) => (
                       <li key={idOf(f)}>
                         <button

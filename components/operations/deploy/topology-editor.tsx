@@ -6,6 +6,7 @@ import { NumberInput } from '@/components/form/number-field';
 import { clusterRoles, roleWords } from '@/components/monitoring/picture/role-words';
 import { Button } from '@/components/ui/button';
 import { CheckboxField, FieldError, trimming } from '@/components/ui/field';
+import { useHostName } from '@/components/ui/host-names';
 import { IconButton } from '@/components/ui/icon-button';
 import { Table, Td, Th } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
@@ -48,6 +49,7 @@ function portClash(nodes: NodeSpec[], path: string): Text | undefined {
 }
 
 export function TopologyEditor({ spec, claims, problems, onChange }: Props) {
+  const nameOf = useHostName();
   const t = useT();
   const id = useId();
   const fieldAt: FieldAt = (name, words) => {
@@ -95,7 +97,10 @@ export function TopologyEditor({ spec, claims, problems, onChange }: Props) {
           return (
             <div key={host.address}>
               <label className="flex items-center gap-2 text-sm">
-                {t({ en: `publicName of ${host.name}`, zh: `${host.name} 的 publicName` })}
+                {t({
+                  en: `publicName of ${nameOf(host.address)}`,
+                  zh: `${nameOf(host.address)} 的 publicName`,
+                })}
                 <input
                   {...ties}
                   {...trimming({ onChange: (e) => onChange({ ...spec, hosts: named(e.target.value) }) })}
@@ -159,6 +164,7 @@ interface NodeRowProps {
 }
 
 function NodeRow({ node, spec, fieldAt, onChange, onRename, onRemove }: NodeRowProps) {
+  const nameOf = useHostName();
   const t = useT();
   const of = (what: string) => `${what} · ${node.alias}`;
   const alias = fieldAt('alias');
@@ -194,7 +200,7 @@ function NodeRow({ node, spec, fieldAt, onChange, onRename, onRemove }: NodeRowP
         >
           {spec.hosts.map((host) => (
             <option key={host.address} value={host.address}>
-              {host.name}
+              {nameOf(host.address)}
             </option>
           ))}
         </select>

@@ -4,6 +4,7 @@ import { NumberField, type TypedNumber } from '@/components/form/number-field';
 import { useFields } from '@/components/form/use-fields';
 import { roleWords } from '@/components/monitoring/picture/role-words';
 import { CheckboxField, FieldGroup, Options, SelectField, TextField } from '@/components/ui/field';
+import { HostName } from '@/components/ui/host-names';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { changedSpec, type NewNode, type NodeChange } from '@/lib/core/topology/change-nodes';
@@ -120,7 +121,7 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
             checked={choice.hosts.includes(host.address)}
             onChange={() => choose({ hosts: toggled(choice.hosts, host.address) })}
           >
-            {host.name} <span className="font-mono text-sm text-muted">{host.address}</span>
+            <HostName address={host.address} />
           </CheckboxField>
         ))}
       </FieldGroup>

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { NumberField, typedNumber } from '@/components/form/number-field';
 import { roleWords } from '@/components/monitoring/picture/role-words';
 import { TextField } from '@/components/ui/field';
+import { HostName } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import type { Finding } from '@/lib/core/finding';
@@ -54,7 +55,9 @@ export function NodeRows({ clusterId, nodes, sizing, findings, field }: Props): 
               />
             </Td>
             <Td className="whitespace-nowrap">{t(roleWords[node.role])}</Td>
-            <Td className="font-mono text-sm">{node.host}</Td>
+            <Td className="font-mono text-sm">
+              <HostName address={node.host} />
+            </Td>
             <Td className="px-1.5 py-1">
               <NumberField
                 {...field(`nodes.${at}.port`)}

@@ -6,6 +6,7 @@ import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { controllerWords } from '@/components/monitoring/picture/controller-words';
 import { Button } from '@/components/ui/button';
+import { HostNames } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { Menu } from '@/components/ui/menu';
 import { Notice } from '@/components/ui/notice';
@@ -79,69 +80,73 @@ export function SetupEditor({ view, role, back, address }: Props) {
   const editing = { view, change, onOpen };
   const dialog = { view, nodeChange, onClose, onChange };
   return (
-    <div className="flex flex-col gap-4">
-      <Notices {...editing} mayEdit={mayEdit} />
-      {change.isEmpty ? null : (
-        <ChangePanel
-          nodeChange={nodeChange}
-          findings={changeFindings(spec, nodeChange, view)}
-          onDiscard={change.clear}
-          onReview={() => onOpen('review')}
-        />
-      )}
-      <Panel
-        title={t({
-          en: `${counted(spec.nodes.length, 'node')} on ${counted(spec.hosts.length, 'host')}`,
-          zh: `${spec.hosts.length} 台主机，${spec.nodes.length} 个节点`,
-        })}
-        actions={mayEdit && <Buttons {...editing} selected={selected} />}
-      >
-        <p className="px-4 py-2 text-muted">
-          {t(controllerWords(changedSpec(spec, nodeChange)))}{' '}
-          {selects ? t({ en: 'Select nodes to move or remove them.', zh: '选中节点后可迁移或移除。' }) : null}
-        </p>
-        <SetupTable
-          view={view}
-          nodeChange={nodeChange}
-          mayEdit={selects}
-          selected={selected}
-          onSelect={setSelected}
-          onKeep={change.keep}
-        />
-      </Panel>
-      {open === 'nodes' ? <AddNodesDialog {...dialog} /> : null}
-      {open === 'host' ? <AddHostDialog {...dialog} /> : null}
-      {open === 'remove' ? <RemoveDialog {...dialog} selected={selected} /> : null}
-      {open === 'sites' ? <SitesDialog {...dialog} selected={selected} first={address} /> : null}
-      {typeof open === 'object' ? <MigrationDialog {...dialog} migration={open} /> : null}
-      {open === 'review' ? (
-        <ChangeDialog
-          view={view}
-          role={role}
-          nodeChange={nodeChange}
-          onClose={onClose}
-          onBegun={change.clear}
-        />
-      ) : null}
-      {open === 'restore-replicas' || open === 'move-finalize' ? (
-        <OperationDialog
-          kind={open}
-          input={{ clusterId }}
-          title={t(upkeep[open])}
-          verb={upkeep[open]}
-          danger={open === 'move-finalize'}
-          onClose={onClose}
-        />
-      ) : null}
-      {back ? (
-        <ChangeDialog
-          view={view}
-          role={role}
-          {...back}
-          onClose={() => router.push(`/clusters/${clusterId}/config/setup`)}
-        />
-      ) : null}
-    </div>
+    <HostNames hosts={view.candidates}>
+      <div className="flex flex-col gap-4">
+        <Notices {...editing} mayEdit={mayEdit} />
+        {change.isEmpty ? null : (
+          <ChangePanel
+            nodeChange={nodeChange}
+            findings={changeFindings(spec, nodeChange, view)}
+            onDiscard={change.clear}
+            onReview={() => onOpen('review')}
+          />
+        )}
+        <Panel
+          title={t({
+            en: `${counted(spec.nodes.length, 'node')} on ${counted(spec.hosts.length, 'host')}`,
+            zh: `${spec.hosts.length} 台主机，${spec.nodes.length} 个节点`,
+          })}
+          actions={mayEdit && <Buttons {...editing} selected={selected} />}
+        >
+          <p className="px-4 py-2 text-muted">
+            {t(controllerWords(changedSpec(spec, nodeChange)))}{' '}
+            {selects
+              ? t({ en: 'Select nodes to move or remove them.', zh: '选中节点后可迁移或移除。' })
+              : null}
+          </p>
+          <SetupTable
+            view={view}
+            nodeChange={nodeChange}
+            mayEdit={selects}
+            selected={selected}
+            onSelect={setSelected}
+            onKeep={change.keep}
+          />
+        </Panel>
+        {open === 'nodes' ? <AddNodesDialog {...dialog} /> : null}
+        {open === 'host' ? <AddHostDialog {...dialog} /> : null}
+        {open === 'remove' ? <RemoveDialog {...dialog} selected={selected} /> : null}
+        {open === 'sites' ? <SitesDialog {...dialog} selected={selected} first={address} /> : null}
+        {typeof open === 'object' ? <MigrationDialog {...dialog} migration={open} /> : null}
+        {open === 'review' ? (
+          <ChangeDialog
+            view={view}
+            role={role}
+            nodeChange={nodeChange}
+            onClose={onClose}
+            onBegun={change.clear}
+          />
+        ) : null}
+        {open === 'restore-replicas' || open === 'move-finalize' ? (
+          <OperationDialog
+            kind={open}
+            input={{ clusterId }}
+            title={t(upkeep[open])}
+            verb={upkeep[open]}
+            danger={open === 'move-finalize'}
+            onClose={onClose}
+          />
+        ) : null}
+        {back ? (
+          <ChangeDialog
+            view={view}
+            role={role}
+            {...back}
+            onClose={() => router.push(`/clusters/${clusterId}/config/setup`)}
+          />
+        ) : null}
+      </div>
+    </HostNames>
   );
 }
 

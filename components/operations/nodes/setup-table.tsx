@@ -6,12 +6,13 @@ import { roleWords } from '@/components/monitoring/picture/role-words';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
+import { HostName, useHostName } from '@/components/ui/host-names';
 import { IconButton } from '@/components/ui/icon-button';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td, Th } from '@/components/ui/table';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
-import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
 import { type How, HowBadge, howOf } from './change-diagram';
@@ -37,13 +38,12 @@ export function SetupTable({ view, nodeChange, mayEdit, selected, onSelect, onKe
   const zones = nodes.some((node) => node.zone);
   const groups = nodes.some((node) => node.computeGroup);
   const changes = nodes.some((node) => howOf(nodeChange, node) || view.marked.includes(node.alias));
-  const hosts = [...view.spec.hosts, ...changedSpec(view.spec, nodeChange).hosts];
-  const names = new Map(hosts.map((host) => [host.address, host.name]));
+  const nameOf = useHostName();
   const { shown, search, footer } = useShortList(nodes, {
     size: 20,
     search: {
       label: t({ en: 'Search nodes', zh: '搜索节点' }),
-      textOf: ({ alias, role, host }) => [alias, t(roleWords[role]), host, names.get(host)].join(' '),
+      textOf: ({ alias, role, host }) => [alias, t(roleWords[role]), host, nameOf(host)].join(' '),
     },
   });
   return (
@@ -92,7 +92,7 @@ export function SetupTable({ view, nodeChange, mayEdit, selected, onSelect, onKe
                 <Td className="font-mono text-sm">{node.alias}</Td>
                 <Td>{t(roleWords[node.role])}</Td>
                 <Td>
-                  {names.get(node.host)} <span className="font-mono text-sm text-muted">{node.host}</span>
+                  <HostName address={node.host} />
                 </Td>
                 <Td className="text-right font-mono text-sm tabular-nums">{node.port}</Td>
                 {groups ? <Td>{node.computeGroup}</Td> : null}

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { NumberField } from '@/components/form/number-field';
 import { useFields } from '@/components/form/use-fields';
 import { SelectField, TextField } from '@/components/ui/field';
+import { HostOptions } from '@/components/ui/host-names';
 import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
@@ -68,9 +69,7 @@ export default function SitesDialog(
       </p>
       <div className="grid gap-4 sm:grid-cols-2">
         <SelectField {...form.field('host')} label={{ en: 'Host', zh: '主机' }}>
-          {spec.hosts.map(({ name, address }) => (
-            <option key={address} value={address}>{`${name} (${address})`}</option>
-          ))}
+          <HostOptions hosts={spec.hosts} />
         </SelectField>
         <TextField
           {...form.field(`addresses.${addresses.findIndex((each) => each.host === host)}.address`)}

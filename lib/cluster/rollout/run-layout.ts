@@ -20,7 +20,7 @@ export function runLayout(plan: Plan, { hosts, nodes }: ClusterSpec): RunLayout 
   const starts = new Map(steps.flatMap((step) => effectsOf(step).starts.map((alias) => [alias, step.key])));
   if (starts.size === 0 && steps.every((step) => effectsOf(step).stops.length === 0)) return undefined;
   return {
-    hosts: hosts.map(({ address, name }) => ({ address, name })),
+    hosts: hosts.map(({ address }) => ({ address })),
     nodes: nodes.map(({ alias, role, host, port }) => ({
       alias,
       role,

@@ -97,7 +97,7 @@ export function suggestHostNodes(
   return onFreePorts(added, claims);
 }
 
-/** Returns the name of a joining host, `P4` after `P3`. */
+/** Returns the key of a joining host in the spec, `P4` after `P3`. */
 export function nextHostName(spec: Pick<ClusterSpec, 'hosts'>): string {
   const numbers = spec.hosts.map(({ name }: HostSpec) => Number(/^P(\d+)$/.exec(name)?.[1] ?? 0));
   return `P${Math.max(0, ...numbers) + 1}`;

@@ -8,8 +8,8 @@ const isDown = (each) => each.isDown;
 test('a small cluster shows every node by role, and a fault moves no host', () => {
   const nodes = [node('h1', 'datanode', true), node('h0'), node('h0', 'controller')];
   expect(cardsOf(hostsOf(2), nodes, isDown)).toEqual([
-    { address: 'h0', name: 'P0', shown: [nodes[2], nodes[1]], folded: [] },
-    { address: 'h1', name: 'P1', shown: [nodes[0]], folded: [] },
+    { address: 'h0', shown: [nodes[2], nodes[1]], folded: [] },
+    { address: 'h1', shown: [nodes[0]], folded: [] },
   ]);
 });
 

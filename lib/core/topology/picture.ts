@@ -6,7 +6,8 @@ export interface PictureHost {
   name?: string | undefined;
 }
 
-export interface HostCard<N> extends PictureHost {
+export interface HostCard<N> {
+  address: string;
   shown: N[];
   /** Behind a fold, because there are too many to show. */
   folded: N[];
@@ -28,8 +29,9 @@ export function cardsOf<N extends { host: string; role: string }>(
   isNotable: (node: N) => boolean,
 ): HostCard<N>[] {
   const byHost = groupBy(nodes, ({ host }) => host);
-  const names = new Map(hosts.map(({ address, name }) => [address, name]));
-  const addresses = [...new Set([...names.keys(), ...byHost.keys()])].filter((each) => byHost.has(each));
+  const addresses = [...new Set([...hosts.map(({ address }) => address), ...byHost.keys()])].filter((each) =>
+    byHost.has(each),
+  );
   const isLarge = addresses.length > MOST_HOSTS;
   const cards = addresses.map((address) => {
     const own = [...(byHost.get(address) ?? [])].sort(
@@ -38,7 +40,6 @@ export function cardsOf<N extends { host: string; role: string }>(
     const isShown = isLarge || own.length > MOST_NODES ? isNotable : () => true;
     return {
       address,
-      name: names.get(address),
       shown: own.filter(isShown),
       folded: own.filter((node) => !isShown(node)),
     };

@@ -30,6 +30,7 @@ export const NodeSetting = z.object({
 export type NodeSetting = z.infer<typeof NodeSetting>;
 
 export const HostSpec = z.object({
+  /** Its key in cluster files and its folder in file trees. Users see the name on the Hosts page instead. */
   name: z.string(),
   address: z.string(),
   publicName: z.string().optional(),

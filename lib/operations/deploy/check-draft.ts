@@ -23,7 +23,6 @@ import { configFindings } from './config-findings';
 import { readFitting } from './fit-draft';
 
 export interface RenderedFile {
-  host: string;
   address: string;
   installation: number;
   name: string;
@@ -67,7 +66,6 @@ function render(spec: ClusterSpec, installDir: string, image: string | undefined
       image && !isStandalone(spec) ? projectsOn(spec, all, on, { installDir, image }) : undefined;
     return installations.flatMap(({ number, files }) =>
       Object.entries({ ...projects?.get(number), ...files }).map(([name, content]) => ({
-        host: host.name,
         address: host.address,
         installation: number,
         name,

@@ -26,7 +26,7 @@ export default async function ClusterPage({ params }: { params: Promise<{ cluste
       />
       <LiveOverview
         clusterId={cluster.id}
-        hosts={cluster.spec.hosts}
+        hosts={cluster.hostList}
         hostIds={hostIds}
         https={await httpsAliases(cluster)}
         mayOperate={hasRole(user.role, 'operator')}

@@ -27,7 +27,7 @@ export interface Named {
   detail?: string;
   /** A host's address in config files. */
   address?: string;
-  /** A host of the cluster, which wins over other hosts: many clusters call their first host P1. */
+  /** A host of the cluster, which wins over other hosts: many cluster files call their first host P1. */
   isOwn?: boolean;
 }
 
@@ -57,7 +57,11 @@ async function listHosts({ access, clusterId }: NameScope): Promise<Named[]> {
     where: { id: clusterId ?? '' },
     select: { spec: true, hosts: { select: { hostId: true, nodeAddress: true } } },
   });
-  const inSpec = ClusterSpec.safeParse(cluster?.spec).data?.hosts ?? [];
+  const members = rows.filter(({ id }) => cluster?.hosts.some(({ hostId }) => hostId === id));
+  // Scripts may use a spec's keys, but never one that pages show as the name of another of its hosts.
+  const inSpec = (ClusterSpec.safeParse(cluster?.spec).data?.hosts ?? []).filter(
+    (host) => !members.some(({ name }) => name === host.name),
+  );
   return rows.map(({ id, name, address: ssh, port, nodeAddress }) => {
     const member = cluster?.hosts.find(({ hostId }) => hostId === id);
     const address = member?.nodeAddress ?? nodeAddress ?? ssh;

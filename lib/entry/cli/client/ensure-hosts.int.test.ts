@@ -179,3 +179,11 @@ test('an operator’s login is not compared with a shared credential, which only
   await api.post(`/credentials/${id}/delete`);
   expect(await db().credential.count({ where: { id } })).toBe(0);
 });
+
+test('a file names only a host that it adds, and only if the name is free', async () => {
+  const given = { 'host-key': [prints.ed25519] };
+  expect(await ensure(given, { name: 'db-1' })).toMatchObject({ name: 'db-1' });
+  expect(await ensure(given, { name: 'db-2' })).toMatchObject({ name: 'db-1' });
+  await db().host.updateMany({ data: { port: port + 1 } });
+  expect(await ensure(given, { name: 'db-1' })).toMatchObject({ name: `${address}:${port}` });
+});

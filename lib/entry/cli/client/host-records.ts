@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { show } from '@/lib/core/show';
 import type { Host } from '@/lib/entry/api/requests/hosts';
 import type { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
@@ -12,6 +13,8 @@ export type WantedLogin =
 
 /** For a host that Deck has, a field that is left out keeps its value. */
 export interface WantedHost {
+  /** Only for a host that is added. Other clusters may know an existing one by its name. */
+  name?: string;
   /** For SSH. */
   address: string;
   port?: number;
@@ -65,11 +68,29 @@ export async function credentialIdOf(login: WantedLogin, { api }: Context): Prom
   return (await api.post<{ id: string }>('/credentials', body)).id;
 }
 
+/** A name never stops a deployment: if Deck refuses it, the host goes by its address. */
+async function named(host: Host, name: string | undefined, { api, out }: Context): Promise<Host> {
+  if (!name || name === host.name || isIP(name)) return host;
+  try {
+    return await api.post<Host>(`/hosts/${host.id}`, { name });
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    const { en, zh } = error.problem.text;
+    out.progress({
+      en: `${host.name} did not get the name ${show(name)}. ${en} You can rename it on the Hosts page.`,
+      zh: `未能将 ${host.name} 命名为 ${show(name)}。${zh}可在“主机”页重命名。`,
+      targets: ['page hosts'],
+    });
+    return host;
+  }
+}
+
 export async function addHost(
-  { address, port, nodePorts, allowPlain }: WantedHost,
+  { name, address, port, nodePorts, allowPlain }: WantedHost,
   ids: { credentialId: string; viaId?: string },
-  { api, out }: Context,
+  context: Context,
 ): Promise<Host> {
+  const { api, out } = context;
   const added = await api.post<{ ids: string[] }>('/hosts', {
     addresses: address,
     port,
@@ -77,7 +98,7 @@ export async function addHost(
     allowPlain,
     ...ids,
   });
-  const host = await api.get<Host>(`/hosts/${added.ids[0]}`);
+  const host = await named(await api.get<Host>(`/hosts/${added.ids[0]}`), name, context);
   out.progress({ en: `Added the host ${host.name}.`, zh: `已添加主机 ${host.name}。` });
   return host;
 }

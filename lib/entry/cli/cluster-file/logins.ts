@@ -15,6 +15,7 @@ export function wantedHosts({ file }: ReadFile): WantedHost[] {
   return hostsOf(file).map((host) => {
     const { address = host.address, port, via, nodePorts, allowPlain }: Ssh = { ...file.ssh, ...host.ssh };
     return {
+      name: host.name,
       address,
       port,
       via,

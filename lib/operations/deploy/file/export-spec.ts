@@ -1,4 +1,8 @@
-import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { isIP } from 'node:net';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import { nextHostName } from '@/lib/core/topology/change-nodes-defaults';
+import { isHostName } from '@/lib/core/topology/names';
+import type { ClusterSpec, HostSpec } from '@/lib/core/topology/spec';
 import { holdsSecret, settingKey } from './fields';
 import type { ClusterFile, Value } from './schema';
 
@@ -38,4 +42,20 @@ export function exportedSpec(spec: ClusterSpec): Exported {
       ? spec.nodeSettings.map((line) => ({ ...line, value: safe(settingKey(line), line.value) }))
       : record(lines),
   };
+}
+
+/** Returns the hosts with their names in Deck. One that has no name fit for a file gets a key, so that its address appears only once. */
+export function namedHosts({ spec, hostList }: Pick<ClusterView, 'spec' | 'hostList'>): HostSpec[] {
+  const isFit = (name: string): boolean =>
+    isHostName(name) && !isIP(name) && !spec.hosts.some(({ address }) => address === name);
+  const own = spec.hosts.map(
+    ({ address }) => hostList.find((host) => host.address === address && isFit(host.name))?.name,
+  );
+  const taken = own.flatMap((name) => name ?? []);
+  return spec.hosts.map((host, at) => {
+    const key = [host.name, `P${at + 1}`].find((each) => isFit(each) && !taken.includes(each));
+    const name = own[at] ?? key ?? nextHostName({ hosts: taken.map((each) => ({ ...host, name: each })) });
+    taken.push(name);
+    return { ...host, name };
+  });
 }
