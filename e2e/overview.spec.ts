@@ -40,6 +40,19 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
   const clusterId = arranged.clusterId ?? '';
   await deployed(page, clusterId);
 
+  await test.step('Connect gives addresses and code, also from a link', async () => {
+    const dialog = page.getByRole('dialog', { name: 'How to connect' });
+    await page.goto(`/clusters/${clusterId}?connect`);
+    await expect(dialog.getByRole('listitem').first()).toContainText(`${hosts[0]}:8802`);
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Connect', exact: true }).click();
+    await dialog.getByLabel('JavaScript').check();
+    await expect(dialog).toContainText(`ws://${hosts[0]}:8802`);
+    await expect(dialog).not.toContainText(':8800');
+    expect(await findings(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+  });
+
   await test.step('nodes come first, with their addresses and without idle buttons', async () => {
     expect((await page.getByRole('region', { name: 'Nodes' }).first().boundingBox())?.y).toBeLessThan(350);
     await expect(page.getByRole('main').getByText('datanode2', { exact: true })).toHaveCount(1);

@@ -82,7 +82,10 @@ export async function ClientSteps({ progress: { target } }: { progress: MoveProg
           </li>
           <li>
             {t({ en: 'Point your clients at these nodes: ', zh: '将客户端改为连接以下节点：' })}
-            <span className="font-mono text-sm">{target.sites.join(', ')}</span>
+            <span className="font-mono text-sm">{target.sites.join(', ')}</span>{' '}
+            <Link className="underline" href={`/clusters/${target.id}?connect`}>
+              {t({ en: 'See how to connect', zh: '查看连接方式' })}
+            </Link>
           </li>
           <li>
             {t({

@@ -1,6 +1,7 @@
 import 'server-only';
+import { clientNodes } from '@/lib/cluster/records/client-nodes';
 import { type Access, can, visibleClusters } from '@/lib/core/access';
-import { capabilitiesOf, holdsData, runsQueries } from '@/lib/core/topology/roles';
+import { capabilitiesOf, holdsData } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
 import type { RunStatus } from '@/lib/runs/view';
@@ -45,14 +46,14 @@ export async function moveTargets(access: Access): Promise<MoveTarget[]> {
     select: { id: true, name: true, spec: true },
     orderBy: { name: 'asc' },
   });
-  return clusters.flatMap(({ id, name, spec }) => {
-    const { nodes } = ClusterSpec.parse(spec);
-    if (!capabilitiesOf({ nodes }).scaling) return [];
+  return clusters.flatMap(({ id, name, spec: stored }) => {
+    const spec = ClusterSpec.parse(stored);
+    if (!capabilitiesOf(spec).scaling) return [];
     return {
       id,
       name,
-      dataNodes: nodes.filter(holdsData).map(({ alias }) => alias),
-      sites: nodes.filter(runsQueries).map(({ host, port }) => `${host}:${port}`),
+      dataNodes: spec.nodes.filter(holdsData).map(({ alias }) => alias),
+      sites: clientNodes(spec).map(({ address }) => address),
     };
   });
 }

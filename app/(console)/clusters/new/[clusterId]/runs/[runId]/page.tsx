@@ -44,6 +44,11 @@ export default async function DeploymentPage({ params }: Props): Promise<ReactNo
                   {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
                 </Link>
               ) : null}
+              {slug === 'start' ? (
+                <Link className={buttonClass('quiet', true)} href={`/clusters/${clusterId}?connect`}>
+                  {t({ en: 'See how to connect', zh: '查看连接方式' })}
+                </Link>
+              ) : null}
               <Link className={buttonClass('primary', true)} href={`${wizard}/${next.slug}`}>
                 {t({ en: `Next: ${next.title.en}`, zh: `下一步：${next.title.zh}` })}
               </Link>
