@@ -212,8 +212,8 @@ test('the audit log has the note and the values of a change', async () => {
 });
 
 test('a script compares two servers and promotes a parameter, with a role on both', async () => {
-  const otherId = await deployStandalone({ name: 'other', dir: '/opt/dolphindb/other', port: 8858 });
-  const otherFile = '/opt/dolphindb/other/server/dolphindb.cfg';
+  const otherId = await deployStandalone({ name: 'other', dir: '/opt/dolphindb-other', port: 8858 });
+  const otherFile = '/opt/dolphindb-other/server/dolphindb.cfg';
   await onHost(0, `printf 'maxPubConnections=9\\nmetricsToken=Hush-1\\n' >> ${otherFile}`);
   await onHost(0, `echo metricsToken=Hush-2 >> ${FILE}`);
   await db().user.create({ data: { id: 'ci', name: 'ci', email: 'ci', role: 'operator' } });
