@@ -31,15 +31,18 @@ export async function roomOf({ id }: Cluster, { api }: Context): Promise<Room> {
 /** Returns the address that nodes have on a host, which is given by any of its names or addresses. */
 export async function addressOf(word: string, room: Room, context: Context): Promise<string | undefined> {
   const all = [...room.spec.hosts, ...room.candidates];
-  const named = all.find(({ address }) => address === word) ?? all.find(({ name }) => name === word);
-  if (named) return named.address;
+  if (all.some(({ address }) => address === word)) return word;
   const [host] = await findHosts([{ address: word }], context);
+  // The name that pages show for one of the cluster's hosts wins over a key of its spec.
+  const own = room.spec.hosts.find(({ address }) => address === (host?.nodeAddress ?? host?.address));
+  const named = own ?? all.find(({ name }) => name === word);
+  if (named) return named.address;
   const [found] = host || !word.includes(':') ? [host] : await findHosts(hostsIn(word, {}), context);
   return found && (found.nodeAddress ?? found.address);
 }
 
 function unknownHost(word: string, { spec, candidates }: Room): UsageError {
-  const known = [...spec.hosts, ...candidates]
+  const known = [...spec.hosts.map(({ address }) => ({ name: address, address })), ...candidates]
     .map(({ name, address }) => (name === address ? name : `${name} (${address})`))
     .join(', ');
   return new UsageError({
