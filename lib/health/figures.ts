@@ -69,7 +69,7 @@ export function backupFigure(
 
 /** A comparison that could not read every file does not show that there is no drift. */
 export function configFigure(
-  { restartMarks, drift }: { restartMarks: unknown[]; drift?: string[] },
+  { restartMarks = [], drift }: { restartMarks?: readonly unknown[]; drift?: readonly string[] },
   { problems }: Pick<DriftReport, 'problems'>,
 ): Health['figures']['config'] {
   const isKnown = drift && (drift.length > 0 || problems.length === 0);
