@@ -54,6 +54,8 @@ export const deckCommand = {
   takeOver: (location: string, cluster: string) => line('take-over', location, '--name', cluster),
   changeAddress: (cluster: string, host: string, address: string) =>
     line('nodes', 'set-address', cluster, host, address),
+  grantReading: (cluster: string, account: string) =>
+    line('accounts', 'grant', cluster, account, 'read-only'),
   resetPassword: (user: string) => line('reset-password', user),
   help: (...words: string[]) => line(...words, '--help'),
 } satisfies Record<string, (...values: never[]) => string>;

@@ -68,8 +68,8 @@ function partlyGranted(name: string, granted: string[], missing: string[], cause
     zh: `账户 ${name} 已创建，可以登录。已授予：${granted.join('、') || '无'}。未确认授予：${missing.join('、')}。${text.zh}`,
     ...(detail.seen && { seen: detail.seen }),
     remedy: {
-      en: 'Do not add the account again. Grant the rest with “Permissions…” on the Data → Accounts page, or with "deck accounts grant".',
-      zh: '请勿重复添加该账户。请在“数据 → 账户”页通过“权限…”授予其余权限，或执行“deck accounts grant”。',
+      en: 'Do not add the account again. Grant the rest on the Data → Accounts page, or with "deck accounts grant".',
+      zh: '请勿重复添加该账户。请在“数据 → 账户”页授予其余权限，或执行“deck accounts grant”。',
       targets: ['page accounts'],
     },
     cause,

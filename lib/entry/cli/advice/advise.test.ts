@@ -100,6 +100,7 @@ describe('printed commands', () => {
       compareConfig: [[NAME, 'prod']],
       takeOver: [['[::1]:2222', NAME]],
       changeAddress: [[NAME, '10.0.0.1', '10.0.0.9']],
+      grantReading: [[NAME, 'eve']],
       resetPassword: [[NAME]],
       help: [['config', 'apply']],
     };

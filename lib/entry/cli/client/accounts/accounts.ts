@@ -1,4 +1,4 @@
-import { quote } from '@/lib/core/commands/quote';
+import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Text } from '@/lib/core/text';
 import { PRESETS, permissionLine, permissionsOn } from '@/lib/workspace/accounts/presets';
 import { remainingWords } from '@/lib/workspace/accounts/remaining-words';
@@ -85,15 +85,16 @@ export const add: ClientCommand = async (cluster, { api, out, flags, args: [, na
   out.result({ account: name, granted, verified });
   out.line({ en: `Added the account ${name}.`, zh: `已添加账户 ${name}。` });
   for (const line of granted) out.line(grantedWords(name, line, verified));
-  const shown = quote(clusterName);
+  const grant = deckCommand.grantReading(clusterName, name);
+  const connect = deckCommand.onCluster('connect', clusterName);
   if (!access)
     out.line({
-      en: `It has no permissions yet. To let it read: deck accounts grant ${shown} ${name} read-only`,
-      zh: `该账户还没有任何权限。授予读权限：deck accounts grant ${shown} ${name} read-only`,
+      en: `It has no permissions yet. To let it read: ${grant}`,
+      zh: `该账户还没有任何权限。授予读权限：${grant}`,
     });
   out.line({
-    en: `For addresses and client code: deck connect ${shown}`,
-    zh: `查看连接地址和客户端代码：deck connect ${shown}`,
+    en: `For addresses and client code: ${connect}`,
+    zh: `查看连接地址和客户端代码：${connect}`,
   });
   return EXIT.ok;
 };
