@@ -17,3 +17,13 @@ test('a flag is advised only to a command that has it', () => {
   expect(commandFor('field workAs', { flags: ['work-as'] })).toBe('--work-as USER');
   expect(commandFor('field workAs', { flags: ['fix'] })).toBeUndefined();
 });
+
+test.each([
+  ['operation setup hosts', 'deck nodes add prod HOST'],
+  ['operation setup remove add', 'deck nodes move prod NODE HOST'],
+  ['operation setup addresses', 'deck nodes set-address prod HOST ADDRESS'],
+  ['operation setup ha=true', 'deck enable-ha prod'],
+  ['operation setup undoes', 'deck run setup --help'],
+] as const)('%s is advised as %s', (target, command) => {
+  expect(commandFor(target, { cluster: 'prod' })).toBe(command);
+});

@@ -189,11 +189,14 @@ test('the node commands add a host with its agent, change a port, move a node an
   await deck(addNodes, [third], { ...login, 'host-key': [await keyOf(2)] });
   expect(await listed()).toContain(`${third}:8801:agent3,agent`);
   expect(await listed()).toContain(`${third}:8802:datanode3,datanode`);
-  expect(await deck(enableHa, [], { 'dry-run': true, rehearse: true })).toContain('Rehearse high');
   await deck(setPort, ['datanode3', '8812']);
   await deck(moveNodes, ['datanode3', 'P2']);
   expect(await listed()).toContain(`${second}:8812:datanode3,datanode`);
   await deck(removeNodes, ['datanode3', 'agent3']);
   expect(await listed()).not.toMatch(/datanode3|agent3/);
   expect(await client().api.get(`${path}/scaling`)).toMatchObject({ candidates: [{ address: third }] });
+
+  // The sandbox's usual version cannot switch to high availability.
+  await db().package.updateMany({ data: { version: '2.00.13.5' } });
+  expect(await deck(enableHa, ['P2', third], { 'dry-run': true, rehearse: true })).toContain('Rehearse high');
 });

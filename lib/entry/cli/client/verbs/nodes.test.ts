@@ -8,7 +8,10 @@ import { addNodes } from './add-nodes';
 import { moveNodes, removeNodes, setAddress, setPort } from './edit-nodes';
 import { enableHa } from './enable-ha';
 
-const [A, B, C, D] = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4'];
+const A = '10.0.0.1';
+const B = '10.0.0.2';
+const C = '10.0.0.3';
+const D = '10.0.0.4';
 const node = (alias: string, host: string, port: number): object => ({
   alias,
   role: alias.replace(/\d+$/, ''),
