@@ -251,12 +251,10 @@ describe('deck query', () => {
     const child = start(['sleep(170000)']);
     await expect.poll(sessions, { timeout: 30_000 }).toHaveLength(1);
     child.kill('SIGINT');
-    await expect
-      .poll(lastScript, { timeout: 30_000 })
-      .toMatchObject({
-        outcome: 'failed',
-        details: { outcome: { en: expect.stringContaining('Cancelled') } },
-      });
+    await expect.poll(lastScript, { timeout: 30_000 }).toMatchObject({
+      outcome: 'failed',
+      details: { outcome: { en: expect.stringContaining('Cancelled') } },
+    });
     await expect.poll(() => db().auditEntry.count({ where: { action: 'cluster.script-cancel' } })).toBe(1);
   });
 
@@ -267,7 +265,7 @@ describe('deck query', () => {
     await setOwnAccounts({ clusterId: id, on: false, operators: true }, admin);
     const own = { DOLPHINDB_USER: 'eve', DOLPHINDB_PASSWORD: 'Another-4711' };
     expect((await deck([], own, 'x = "Another-4711"\ngetCurrentSessionAndUser()')).out).toContain('eve');
-    expect(JSON.stringify(await lastScript())).toMatch(/"account":"eve".*\*\*\*/);
+    expect(JSON.stringify(await lastScript())).toMatch(/"account":"eve".*•••/);
     expect(await deck(['1'])).toMatchObject({ code: 2, err: expect.stringContaining('DOLPHINDB_PASSWORD') });
     const wrong = await deck(['1'], { ...own, DOLPHINDB_PASSWORD: 'wrong' });
     expect(wrong).toMatchObject({ code: 3, err: expect.stringContaining('QUERY-LOGIN-REJECTED') });
