@@ -217,7 +217,7 @@ test('a script compares two servers and promotes a parameter, with a role on bot
   await onHost(0, `printf 'maxPubConnections=9\\nmetricsToken=Hush-1\\n' >> ${otherFile}`);
   await onHost(0, `echo metricsToken=Hush-2 >> ${FILE}`);
   await db().user.create({ data: { id: 'ci', name: 'ci', email: 'ci', role: 'operator' } });
-  const operator = await addToken('ci', 'operator', [clusterId, otherId]);
+  const operator = await addToken('ci', 'operator', null);
   const viewer = await addToken('ci', 'viewer', null);
   const limited = await addToken('ci', 'operator', [clusterId]);
   async function api(token: string, path: string, body?: object) {
