@@ -42,7 +42,7 @@ async function store(name: string, host: string, dataNode?: 'running' | 'stopped
       nodeStatus(node.alias, { ...node, ...(node.role === 'datanode' && { health: dataNode, figures }) }),
     ),
   };
-  statusHub().pollers.set(clusterId, { name, status, cluster: {} });
+  statusHub().pollers.set(clusterId, { name, status, inventory: {} });
   statusHub().summaries.set(clusterId, summarizeStatus(status, 0, undefined));
 }
 
