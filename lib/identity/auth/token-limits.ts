@@ -56,7 +56,7 @@ export async function requireScriptRight({ token }: Actor): Promise<void> {
     en: `The API token ${token.name} was created without the right to run scripts.`,
     zh: `API 令牌 ${token.name} 创建时未授予执行脚本的权限。`,
     remedy: {
-      en: 'Create a new token under My account → API tokens, with the operator or administrator role, and select “Can run scripts”. An existing token cannot get this right.',
+      en: 'Use “New token” under My account → API tokens, with the operator or administrator role, and select “Can run scripts”. An existing token cannot get this right.',
       zh: '请在“我的账户 → API 令牌”页新建令牌，选择操作员或管理员角色，并勾选“允许执行脚本”。已有令牌无法追加该权限。',
     },
   });

@@ -6,7 +6,7 @@ export const queryCommand: Command = {
   summary: { en: 'Run a DolphinDB script and print its result', zh: '执行 DolphinDB 脚本并输出结果' },
   description: {
     en: 'Needs a token that was created with “Can run scripts”. If the cluster requires your own DolphinDB account, the command asks for it, or reads DOLPHINDB_USER and DOLPHINDB_PASSWORD. A table shows up to 1,000 rows; --csv and --json give all. Ctrl-C cancels the script. Exits with 1 if the script fails, or if CSV or JSON is incomplete.',
-    zh: '需要创建时勾选了“允许执行脚本”的令牌。集群要求使用个人 DolphinDB 账户时，命令会提示输入，或读取 DOLPHINDB_USER 和 DOLPHINDB_PASSWORD。表格最多显示 1,000 行，--csv 和 --json 输出全部行。按 Ctrl-C 可取消脚本。脚本出错或 CSV、JSON 不完整时，退出码为 1。',
+    zh: '令牌须在创建时获得“允许执行脚本”权限。集群要求使用个人 DolphinDB 账户时，命令会提示输入，或读取 DOLPHINDB_USER 和 DOLPHINDB_PASSWORD。表格最多显示 1,000 行，--csv 和 --json 输出全部行。按 Ctrl-C 可取消脚本。脚本出错或 CSV、JSON 不完整时，退出码为 1。',
   },
   positionals: [
     CLUSTER,
