@@ -51,7 +51,8 @@ test('four clients fail over between the nodes that use the same transport', () 
   const spec = cluster({ nodeSettings: [{ qualifier: 'data%', name: 'enableHTTPS', value: 'true' }] });
   const { python, java, cpp, csharp, javascript } = connectionSnippets(clientNodes(spec));
   const sites = '"10.0.0.80:8802", "10.0.0.81:8802", "10.0.0.82:8802"';
-  expect(python).toContain(`highAvailabilitySites=[${sites}]`);
+  expect(python).toContain(`sites = [${sites}]`);
+  expect(python).toContain('highAvailabilitySites=sites');
   expect(python).toContain('enableSSL=True');
   for (const code of [java, cpp, csharp]) expect(code).toContain(`sites = {${sites}};`);
   for (const code of [java, csharp]) expect(code).toContain('new DBConnection(false, true)');
@@ -70,4 +71,23 @@ test('a standalone server has no failover, and no program has an account or anyt
     expect(code).not.toMatch(/sites|admin|123456/i);
     expect(hideSecrets(code)).toBe(code);
   }
+});
+
+test('a program signs in once before it fails over, because its client would retry without end', () => {
+  const { python, java, cpp, csharp } = connectionSnippets(clientNodes(cluster()));
+  for (const code of [python, java, cpp, csharp]) {
+    expect(code).toMatch(
+      /probe\.connect\(.*probe\.login\(.*probe\.close\(.*Cannot connect.*(highAvailability=True|true, sites)/s,
+    );
+    expect(code).not.toMatch(/probe\.connect\(.*DOLPHINDB/);
+    expect(hideSecrets(code)).toBe(code);
+  }
+});
+
+test('nodes in a compute group are listed, but the programs use them only if there are no others', () => {
+  const grouped = cluster().nodes.map((node) => (node.port === 8803 ? { ...node, computeGroup: 'g' } : node));
+  const nodes = clientNodes(cluster({ nodes: grouped }));
+  expect(nodes).toHaveLength(6);
+  expect(connectionSnippets(nodes)).toEqual(connectionSnippets(nodes.slice(0, 3)));
+  expect(connectionSnippets(nodes.slice(3)).python).toContain('"10.0.0.82:8803"');
 });

@@ -20,6 +20,7 @@ export function clientNodes(
     const [address = '', ...otherAddresses] = [...hosts].map(
       (host) => `${isIpv6(host) ? `[${host}]` : host}:${node.port}`,
     );
-    return { alias: node.alias, role: node.role, address, otherAddresses, https: servesHttps(node) };
+    const { alias, role, computeGroup } = node;
+    return { alias, role, address, otherAddresses, https: servesHttps(node), computeGroup };
   });
 }

@@ -9,6 +9,8 @@ export interface ClientNode {
   /** Its further public names, and then its address inside the cluster. */
   otherAddresses: string[];
   https: boolean;
+  /** Only accounts with COMPUTE_GROUP_EXEC may connect to a node in a group. */
+  computeGroup?: string | undefined;
 }
 
 /** Literals for the clients that take a host and a port. `sites` is absent if there is no node to fail over to. */
@@ -36,15 +38,82 @@ function targetOf(first: ClientNode, nodes: ClientNode[]): Target {
   };
 }
 
+// With failover, the clients wait without end for a site, and all but Java's retry a wrong password until
+// the account is locked. Without it, `connect` returns false and `login` throws, so each program tries that first.
+const WHY_PROBE = 'Sign in once first, because a connection with failover can retry without end.';
+
+const pythonProbe = (sites: string, https: boolean): string => `sites = [${sites}]
+
+# ${WHY_PROBE}
+for site in sites:
+    host, port = site.split(":")
+    probe = ddb.session(${https ? 'enableSSL=True' : ''})
+    if probe.connect(host, int(port)):
+        probe.login(os.environ["DOLPHINDB_USER"], os.environ["DOLPHINDB_PASSWORD"])
+        probe.close()
+        break
+else:
+    raise SystemExit("Cannot connect to DolphinDB")
+
+`;
+
+const javaProbe = (https: boolean): string => `    // ${WHY_PROBE}
+    static void check(String[] sites) throws Exception {
+        for (String site : sites) {
+            String[] parts = site.split(":");
+            DBConnection probe = new DBConnection(${https ? 'false, true' : ''});
+            if (!probe.connect(parts[0], Integer.parseInt(parts[1]))) continue;
+            probe.login(env("DOLPHINDB_USER"), env("DOLPHINDB_PASSWORD"), true);
+            probe.close();
+            return;
+        }
+        throw new IllegalStateException("Cannot connect to DolphinDB");
+    }
+
+`;
+
+/** An encrypted `login` throws in a library built without OpenSSL, which only HTTPS requires. */
+const cppProbe = (https: boolean): string => `// ${WHY_PROBE}
+static void check(const std::vector<std::string>& sites) {
+    for (const auto& site : sites) {
+        auto colon = site.find(':');
+        dolphindb::DBConnection probe${https ? '(true)' : ''};
+        if (!probe.connect(site.substr(0, colon), std::stoi(site.substr(colon + 1)))) continue;
+        probe.login(env("DOLPHINDB_USER"), env("DOLPHINDB_PASSWORD"), ${https});
+        probe.close();
+        return;
+    }
+    throw std::runtime_error("Cannot connect to DolphinDB");
+}
+
+`;
+
+const csharpProbe = (https: boolean): string => `    // ${WHY_PROBE}
+    static void Check(string[] sites)
+    {
+        foreach (var site in sites)
+        {
+            var parts = site.Split(':');
+            var probe = new DBConnection(${https ? 'false, true' : ''});
+            if (!probe.connect(parts[0], int.Parse(parts[1]))) continue;
+            probe.login(Env("DOLPHINDB_USER"), Env("DOLPHINDB_PASSWORD"), true);
+            probe.close();
+            return;
+        }
+        throw new Exception("Cannot connect to DolphinDB");
+    }
+
+`;
+
 const python = ({ hostAndPort, sites, https }: Target): string => `# pip install dolphindb
 import os
 import dolphindb as ddb
 
-session = ddb.session(${https ? 'enableSSL=True' : ''})
+${sites ? pythonProbe(sites, https) : ''}session = ddb.session(${https ? 'enableSSL=True' : ''})
 if not session.connect(
     ${hostAndPort},
     os.environ["DOLPHINDB_USER"], os.environ["DOLPHINDB_PASSWORD"],${
-      sites ? `\n    highAvailability=True,\n    highAvailabilitySites=[${sites}],` : ''
+      sites ? '\n    highAvailability=True,\n    highAvailabilitySites=sites,' : ''
     }
 ):
     raise SystemExit("Cannot connect to DolphinDB")
@@ -66,8 +135,8 @@ public class Connect {
         return value;
     }
 
-    public static void main(String[] args) throws Exception {
-        DBConnection conn = new DBConnection(${https ? 'false, true' : ''});${sites ? `\n        String[] sites = {${sites}};` : ''}
+${sites ? javaProbe(https) : ''}    public static void main(String[] args) throws Exception {
+        DBConnection conn = new DBConnection(${https ? 'false, true' : ''});${sites ? `\n        String[] sites = {${sites}};\n        check(sites);` : ''}
         if (!conn.connect(${hostAndPort},
                 env("DOLPHINDB_USER"), env("DOLPHINDB_PASSWORD")${sites ? ', "", true, sites' : ''}))
             throw new IllegalStateException("Cannot connect to DolphinDB");
@@ -95,8 +164,8 @@ static std::string env(const std::string& name) {
     return value;
 }
 
-int main() {
-    dolphindb::DBConnection conn${https ? '(true)' : ''};${sites ? `\n    std::vector<std::string> sites = {${sites}};` : ''}
+${sites ? cppProbe(https) : ''}int main() {
+    dolphindb::DBConnection conn${https ? '(true)' : ''};${sites ? `\n    std::vector<std::string> sites = {${sites}};\n    check(sites);` : ''}
     if (!conn.connect(${hostAndPort},
             env("DOLPHINDB_USER"), env("DOLPHINDB_PASSWORD")${sites ? ', "", true, sites' : ''}))
         throw std::runtime_error("Cannot connect to DolphinDB");
@@ -118,9 +187,9 @@ class Connect
     static string Env(string name) =>
         Environment.GetEnvironmentVariable(name) ?? throw new Exception("Set " + name);
 
-    static void Main()
+${sites ? csharpProbe(https) : ''}    static void Main()
     {
-        var conn = new DBConnection(${https ? 'false, true' : ''});${sites ? `\n        string[] sites = {${sites}};` : ''}
+        var conn = new DBConnection(${https ? 'false, true' : ''});${sites ? `\n        string[] sites = {${sites}};\n        Check(sites);` : ''}
         if (!conn.connect(${hostAndPort},
                 Env("DOLPHINDB_USER"), Env("DOLPHINDB_PASSWORD")${sites ? ', "", true, sites' : ''}))
             throw new Exception("Cannot connect to DolphinDB");
@@ -151,7 +220,9 @@ try {
 `;
 
 /** Returns a program in each language that connects to these nodes and prints the server's version. */
-export function connectionSnippets(nodes: ClientNode[]): Partial<Record<ClientLanguage, string>> {
+export function connectionSnippets(all: ClientNode[]): Partial<Record<ClientLanguage, string>> {
+  const open = all.filter(({ computeGroup }) => !computeGroup);
+  const nodes = open.length > 0 ? open : all;
   const [first] = nodes;
   if (!first) return {};
   const target = targetOf(first, nodes);

@@ -21,6 +21,13 @@ export const isFullySupported = (version: string): boolean => !below(version, FU
 /** From these releases, agents accept a login in clusters without high availability too. */
 export const AGENT_LOGIN: Since = ['2.00.14', '3.00.2'];
 
+/** From this release, `enableORCA` is false by default. It was true in the earlier ones of 3.00. */
+export const ORCA_OFF: Since = ['3.00.5'];
+
+/** Returns whether this version runs Orca unless `enableORCA` turns it off. */
+export const isOrcaOnByDefault = (version: string): boolean =>
+  lineOf(version) === '3.00' && !hasArrived(version, ORCA_OFF);
+
 /** Returns whether a cluster may have a bug that was fixed in `fixed`. It may if its versions are unknown. */
 export const mayHaveBug = (versions: string[] | undefined, fixed: Since): boolean =>
   !versions?.length || versions.some((version) => !hasArrived(version, fixed));

@@ -144,3 +144,20 @@ test('versions and plugins are compared, and of containers the loaded plugins', 
   expect(rows(host, having({ loaded: [mysql] }))).toEqual([]);
   expect(compareClusters(host, having({})).notes[0].en).toContain('Plugins are not compared');
 });
+
+test.each([
+  ['enableORCA=false', '3.00.4', true],
+  ['enableORCA=true', '3.00.4', false],
+  ['enableORCA=false', '3.00.5', false],
+  ['enableORCA=true', '3.00.5', true],
+  ['enableORCA=false', undefined, true],
+  ['regularArrayMemoryLimit=2048', '3.00.5', true],
+  ['redoLogPurgeInterval=30', '3.00.5', true],
+])('%s against the default of version %s differs: %s', (line, server, differs) => {
+  const on = (own: Side, version: string | undefined): Side => ({
+    ...own,
+    plugins: { variant: '', nodes: [{ alias: 'd1', server: version } as NodePlugins] } as ClusterPlugins,
+  });
+  const found = rows(on(from(line), '3.00.5'), on(to(''), server));
+  expect(found.includes(`datanode ${line.split('=')[0]}`)).toBe(differs);
+});

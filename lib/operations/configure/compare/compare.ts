@@ -70,15 +70,18 @@ function roleInCluster(name: string): Role | undefined {
 function parameters(sides: Pair<Side>): Omit<Comparison, 'problems'> {
   const all = both(sides, ({ config }) => configuredNodes(config));
   const anonymise = anonymiser(all.flat(), [...sides[0].dirs, ...sides[1].dirs]);
+  const servers = both(sides, (side) => side.plugins?.nodes.flatMap(({ server }) => server ?? []) ?? []);
   const isMixed = isStandalone(sides[0].config) !== isStandalone(sides[1].config);
   const isUnread = ({ config }: Side, nodes: ConfiguredNode[]): boolean =>
     config.documents.some(({ key, source }) => source === 'stored' && nodes.some((node) => node.key === key));
 
   function difference(role: Role, name: string, nodes: Pair<ConfiguredNode[]>): Difference[] {
     const given = ({ settings }: ConfiguredNode): string | undefined => settings.get(name)?.value;
-    const meaning = (node: ConfiguredNode): string | undefined => meaningOf(name, given(node), anonymise);
-    if (NODE_ADDRESS.test(name) || !differ(nodes, meaning)) return [];
     const [from, to] = nodes;
+    const defaults = both(servers, (own) => defaultOf(name, own));
+    const meaning = (node: ConfiguredNode): string | undefined =>
+      meaningOf(name, given(node) ?? defaults[from.includes(node) ? 0 : 1], anonymise);
+    if (NODE_ADDRESS.test(name) || !differ(nodes, meaning)) return [];
     const obstacles: [Lock, boolean][] = [
       ['unread', isUnread(sides[0], from) || isUnread(sides[1], to)],
       ['mixed', new Set(from.map(meaning)).size > 1],
@@ -87,7 +90,8 @@ function parameters(sides: Pair<Side>): Omit<Comparison, 'problems'> {
     const values = nodes.flat().flatMap((node) => given(node) ?? []);
     const locked = localKind(name, values, anonymise) ?? obstacles.find(([, applies]) => applies)?.[0];
     const held = heldBy(nodes, (node) => given(node) && (isSecret(name) ? '***' : hideSecrets(given(node))));
-    return [{ kind: 'parameter', role, name, default: defaultOf(name), ...held, locked }];
+    const shared = defaults[0] === defaults[1] ? defaults[0] : undefined;
+    return [{ kind: 'parameter', role, name, default: shared, ...held, locked }];
   }
 
   const notes: Text[] = [];

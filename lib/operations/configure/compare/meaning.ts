@@ -4,6 +4,7 @@ import { writtenBy } from '@/lib/core/config/data-directories';
 import { YES } from '@/lib/core/config/same-value';
 import { hideSecrets, isSecret } from '@/lib/core/config/secret-values';
 import type { NodeSpec } from '@/lib/core/topology/spec';
+import { isOrcaOnByDefault } from '@/lib/protocols/dolphindb/releases';
 
 /** These only say where a node is, so they never differ. */
 export const NODE_ADDRESS = /^(localSite|controllerSite|sites|mode|publicName)$/;
@@ -13,6 +14,8 @@ const ADDRESS =
 /** These name other servers, or say what part a cluster or node plays. */
 const IDENTITY =
   /^(dfsHAMode|clusterReplicationMode|isMasterOfMaster|isLicenseServer|oauthClientId|oauthAllowPasswordLoginNodes|streamingRaft.*)$|(RaftGroups|Ur[il]|Endpoint|Host|Port|Site|Address)$/;
+/** The defaults of these changed in a release that is not known. */
+const CHANGED_DEFAULT = /^(regularArrayMemoryLimit|redoLogPurgeInterval)$/;
 const PATH = /(Dir|Path|File|Filename)$/;
 const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i;
 const LOOKS_ADDRESS = /:\/\/|\b\d{1,3}(\.\d{1,3}){3}\b|[a-z\]]:\d{2,5}\b/i;
@@ -31,15 +34,19 @@ export function anonymiser(nodes: readonly Omit<NodeSpec, 'settings'>[], dirs: r
 
 const isFreeText = (name: string): boolean => /^(string|path|list)$/.test(parameter(name)?.type ?? 'string');
 
-/** Returns a parameter's default, if it is a constant and no secret. */
-export function defaultOf(name: string): string | undefined {
+/** Returns a parameter's default, if it is no secret and known to be one constant in these server versions. */
+export function defaultOf(name: string, versions: string[]): string | undefined {
+  if (CHANGED_DEFAULT.test(name)) return undefined;
+  if (name === 'enableORCA') {
+    const [only, other] = new Set(versions.map(isOrcaOnByDefault));
+    return other === undefined ? only?.toString() : undefined;
+  }
   const known = parameter(name);
   return known?.sensitive ? undefined : known?.default?.toString();
 }
 
 /** Returns the same text for all values that mean the same. */
-export function meaningOf(name: string, given: string | undefined, anonymise: Anonymise): string | undefined {
-  const value = given ?? defaultOf(name);
+export function meaningOf(name: string, value: string | undefined, anonymise: Anonymise): string | undefined {
   if (value === undefined || isSecret(name)) return value;
   if (ADDRESS.test(name)) return 'set';
   if (NUMBER.test(value)) return String(Number(value));

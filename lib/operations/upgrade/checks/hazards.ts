@@ -5,7 +5,7 @@ import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
 import { NEW_HA_STREAMING } from '@/lib/operations/metadata-backup/rewind-findings';
-import { hasArrived } from '@/lib/protocols/dolphindb/releases';
+import { hasArrived, isOrcaOnByDefault, ORCA_OFF } from '@/lib/protocols/dolphindb/releases';
 import type { HazardSettings, UpgradeFacts } from './facts';
 import { ask } from './question';
 
@@ -83,9 +83,7 @@ const HAZARDS: Hazard[] = [
   },
   {
     when: (from, to, set) =>
-      within(from, '3.00.0', '3.00.5') &&
-      compareVersions(to, '3.00.5') >= 0 &&
-      !set?.names.includes('enableORCA'),
+      isOrcaOnByDefault(from) && hasArrived(to, ORCA_OFF) && !set?.names.includes('enableORCA'),
     notice: finding.info('V-UPG-12', {
       en: 'From version 3.00.5, DolphinDB’s Orca streaming platform is disabled by default, so stream graphs will not run',
       zh: '自 3.00.5 起默认关闭 Orca，流图将无法运行',
