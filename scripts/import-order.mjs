@@ -84,7 +84,15 @@ const ORDER = {
       'platform/settings',
       'inventory/packages',
     ],
-    ['operations/review', 'monitoring/picture', 'monitoring/status', 'platform/audit', 'form', 'ui'],
+    [
+      'operations/review',
+      'cluster/environment',
+      'monitoring/picture',
+      'monitoring/status',
+      'platform/audit',
+      'form',
+      'ui',
+    ],
   ].flat(),
 };
 const IMPORT = /(?:\bfrom\s+|\bimport\s*\(\s*|\bimport\s+)'([^']+)'/g;

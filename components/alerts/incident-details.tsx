@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';

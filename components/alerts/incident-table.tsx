@@ -2,7 +2,7 @@
 
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { DayAndTime } from '@/components/ui/day-and-time';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { Table, Td } from '@/components/ui/table';

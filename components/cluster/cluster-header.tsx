@@ -19,7 +19,7 @@ import { countsAsRunning, liveState } from '@/lib/monitoring/status/live-state';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { type Condition, conditionOf, showsQuorum } from '@/lib/state/condition';
 import { QuorumBadge } from './badges';
-import { EnvironmentBadge } from './environment-badge';
+import { EnvironmentBadge } from './environment/badge';
 import { Fact } from './fact';
 
 interface Props {

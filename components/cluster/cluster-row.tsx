@@ -19,7 +19,7 @@ import { usageTone } from '@/lib/monitoring/overview/usage';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { backupWords } from '@/lib/table-backups/policies/verdict-words';
 import { LicenceBadge } from './badges';
-import { EnvironmentBadge } from './environment-badge';
+import { EnvironmentBadge } from './environment/badge';
 
 export const heads = {
   cluster: { en: 'Cluster', zh: '集群' },

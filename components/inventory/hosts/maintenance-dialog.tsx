@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { NumberField } from '@/components/form/number-field';
 import { shownError, useCheck } from '@/components/form/use-request';
 import { useRequestForm } from '@/components/form/use-request-form';

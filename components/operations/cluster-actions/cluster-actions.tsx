@@ -14,7 +14,7 @@ import {
 } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { type ComponentProps, useState } from 'react';
-import { EnvironmentDialog, setEnvironmentWords } from '@/components/cluster/environment-button';
+import { EnvironmentDialog, setEnvironmentWords } from '@/components/cluster/environment/button';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/use-live';
 import { useStartBlocker } from '@/components/monitoring/status/use-start-blocker';

@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useState } from 'react';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { useRequest } from '@/components/form/use-request';
 import { roleWords } from '@/components/monitoring/picture/role-words';
 import { Button } from '@/components/ui/button';

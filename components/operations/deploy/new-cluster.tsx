@@ -1,7 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
-import { EnvironmentField } from '@/components/cluster/environment-field';
+import { EnvironmentField } from '@/components/cluster/environment/field';
 import { useRequestForm } from '@/components/form/use-request-form';
 import { useTabState } from '@/components/form/use-tab-state';
 import { HostChoice } from '@/components/inventory/hosts/host-choice';

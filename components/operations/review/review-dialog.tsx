@@ -1,7 +1,7 @@
 'use client';
 
 import { type ReactNode, useEffect } from 'react';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog, MarkedDialogs } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';

@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
-import { EnvironmentField } from '@/components/cluster/environment-field';
+import { EnvironmentField } from '@/components/cluster/environment/field';
 import type { Noted } from '@/components/form/use-action';
 import { shownError, useCheck } from '@/components/form/use-request';
 import { useRequestForm } from '@/components/form/use-request-form';

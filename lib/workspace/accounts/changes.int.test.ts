@@ -12,7 +12,6 @@ import { freshDatabase, newCluster } from '@/lib/testing/runs/database';
 import {
   accountsOf,
   changeRight,
-  createAccount,
   createGroup,
   disableAccount,
   resetAccountPassword,
@@ -20,9 +19,8 @@ import {
 import { correct } from './correct-access';
 import { setLimits } from './limits';
 import { objectsOf } from './objects';
-import { LimitsChange, NewAccount, type RightChange } from './types';
+import { LimitsChange, type RightChange } from './types';
 import { unlockAccount } from './unlock';
-import { historyOf } from './withdrawals';
 
 const servers = {
   current: { version: '3.00.3', port: 8848 },
@@ -281,58 +279,4 @@ test('an older server is offered only what it has, and a refusal names the versi
   );
   await expect(unlockAccount(eve, anna)).rejects.toThrow('needs DolphinDB 2.00.16');
   expect(await asAdmin((session) => passwordTerm(session, 'admin', {}))).toBeUndefined();
-});
-
-const add = (more: Partial<NewAccount>) => {
-  eve = { ...eve, name: `eve${++made}` };
-  return createAccount({ ...eve, password: PASSWORD, isAdmin: false, groups: [], ...more }, anna);
-};
-const entries = () => db().auditEntry.findMany({ where: { objectId: eve.clusterId } });
-
-test('a new account has no permissions unless some are chosen, and one entry says which', async () => {
-  await add({});
-  expect(await held()).toEqual([]);
-  await addEve('current');
-  expect(await add({ access: 'writer', databases: ['dfs://a', 'dfs://a'] })).toEqual({ verified: true });
-  expect(await held()).toEqual(['READ', 'INSERT', 'UPDATE', 'DELETE'].map((each) => `DB_${each} dfs://a`));
-  expect(await entries()).toMatchObject([
-    { action: 'account.create', details: { granted: ['DB_READ dfs://a', 'DB_WRITE dfs://a'] } },
-  ]);
-  // Otherwise a restore would withdraw them from an account that was deleted and added again.
-  expect((await historyOf(eve.clusterId)).access).toMatchObject([
-    { how: 'grant', right: 'DB_READ', object: 'dfs://a' },
-    { how: 'grant', right: 'DB_WRITE', object: 'dfs://a' },
-  ]);
-});
-
-test.each<[keyof typeof servers, Partial<NewAccount>, string]>([
-  ['current', { access: 'read-only', databases: ['dfs://a', 'dfs://b'] }, 'ACCOUNT-RIGHT-OBJECT'],
-  ['current', { access: 'read-only', databases: ['*'] }, 'ACCOUNT-RIGHT-OBJECT'],
-  ['current', { access: 'read-only', databases: [''] }, 'ACCOUNT-RIGHT-OBJECT'],
-  ['current', { access: 'read-only', isAdmin: true }, 'ACCOUNT-RIGHT'],
-  ['current', { databases: ['dfs://a'] }, 'ACCOUNT-RIGHT'],
-  ['oldest', { access: 'read-only', databases: ['dfs://a'] }, 'ACCOUNT-VERSION'],
-])('on the %s server, no account is created for %j', async (on, input, code) => {
-  await addEve(on);
-  expect(await outcome(add(input))).toBe(code);
-  expect(await listed()).toBeUndefined();
-});
-
-test('the oldest servers take a choice for all databases, and an empty list never means all', async () => {
-  await addEve('oldest');
-  expect(await add({ access: 'writer' })).toEqual({ verified: true });
-  const input = { ...eve, password: PASSWORD, isAdmin: false, groups: [], access: 'writer' };
-  expect(NewAccount.safeParse(input).success).toBe(true);
-  expect(NewAccount.safeParse({ ...input, databases: [] }).success).toBe(false);
-});
-
-test('after a grant has failed, the error and the entry say what the new account has', async () => {
-  ignored = ['grant'];
-  await expect(add({ access: 'writer' })).rejects.toThrow(
-    /ACCOUNT-PARTLY-GRANTED.*was created.*Granted: nothing. Not confirmed: TABLE_READ \*, TABLE_WRITE \*/,
-  );
-  expect(await held()).toEqual([]);
-  expect(await entries()).toMatchObject([
-    { details: { granted: [], notGranted: ['TABLE_READ *', 'TABLE_WRITE *'] } },
-  ]);
 });

@@ -2,7 +2,7 @@ import { redirect } from 'next/navigation';
 import { ChangeNotice } from '@/components/change-control/change-notice';
 import { ClusterHeader } from '@/components/cluster/cluster-header';
 import { ClusterTabs } from '@/components/cluster/cluster-tabs';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { LiveNotices } from '@/components/cluster/live-notices';
 import { ScheduleNotice } from '@/components/cluster/schedule-notice';
 import { WhenCalm } from '@/components/cluster/when-calm';

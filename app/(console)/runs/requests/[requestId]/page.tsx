@@ -3,7 +3,7 @@ import { notFound } from 'next/navigation';
 import { RequestDecision, WithdrawRequest } from '@/components/change-control/request-decision';
 import { RequestFacts } from '@/components/change-control/request-facts';
 import { RequestReview } from '@/components/change-control/request-review';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { DryRun } from '@/components/operations/review/dry-run';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

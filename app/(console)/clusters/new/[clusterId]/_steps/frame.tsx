@@ -1,7 +1,7 @@
 import { notFound, redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { EnvironmentBadge } from '@/components/cluster/environment-badge';
-import { EnvironmentButton } from '@/components/cluster/environment-button';
+import { EnvironmentBadge } from '@/components/cluster/environment/badge';
+import { EnvironmentButton } from '@/components/cluster/environment/button';
 import { DeleteCluster } from '@/components/operations/cluster-actions/delete-cluster';
 import { DestroyButton } from '@/components/operations/cluster-actions/destroy-button';
 import { destroyWords } from '@/components/operations/cluster-actions/words';

@@ -5,7 +5,7 @@ import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { useT } from '@/lib/core/i18n/client';
 
-export const EnvironmentDialog = lazily(() => import('./environment-dialog'));
+export const EnvironmentDialog = lazily(() => import('./dialog'));
 
 export const setEnvironmentWords = { en: 'Set the environment…', zh: '设置环境…' };
 

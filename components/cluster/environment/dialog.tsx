@@ -6,7 +6,7 @@ import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
 import { type Environment, environmentOf } from '@/lib/core/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
-import { EnvironmentField } from './environment-field';
+import { EnvironmentField } from './field';
 
 interface Props {
   clusterId: string;
