@@ -6,6 +6,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
 import { freshState } from '@/lib/cluster/state/fresh';
 import { type Guesses, presuming } from '@/lib/cluster/state/presume';
+import { askingOnce } from '@/lib/core/async/answers';
 import { forRole } from '@/lib/core/cannot-tell-findings';
 import { type Consent, tokensOf, wordFor } from '@/lib/core/consent';
 import { refusalOf } from '@/lib/core/errors';
@@ -168,12 +169,15 @@ async function examinePlan<I extends Asked, F, S>(
   };
 }
 
+/** Runs one review, which may include a dry run. */
+const reviewing = <T>(work: () => Promise<T>): Promise<T> => withUnstoredAddresses(() => askingOnce(work));
+
 /** Returns an operation's case with all findings of its review. It waits only once for a host that does not respond. */
 export const examineWhole = <I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<Examined<I, F>> =>
-  withUnstoredAddresses(() => survey(() => presuming((guesses) => examinePlan(operation, input, guesses))));
+  reviewing(() => survey(() => presuming((guesses) => examinePlan(operation, input, guesses))));
 
 /** Returns what an operation would do, or what blocks it. Read-only. Throws the errors of `resolveCluster` and `gatherFacts`. */
 export async function review<I extends Asked, F, S>(
@@ -202,7 +206,7 @@ function unblocked<I, F>({ findings, plan }: Examined<I, F>): Plan {
 
 /** Returns an operation's plan. Throws with the rule of the first blocking finding. */
 export async function planOf<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I): Promise<Plan> {
-  return unblocked(await withUnstoredAddresses(() => survey(() => examine(operation, input))));
+  return unblocked(await reviewing(() => survey(() => examine(operation, input))));
 }
 
 /** Returns the dry run: what every step would do now. Throws for any finding that blocks the review. */
@@ -210,9 +214,7 @@ export async function dryRun<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<PlanPreview> {
-  return withUnstoredAddresses(async () =>
-    previewOf(input.clusterId, unblocked(await examineWhole(operation, input))),
-  );
+  return reviewing(async () => previewOf(input.clusterId, unblocked(await examineWhole(operation, input))));
 }
 
 /** If a finding is blocking or unaccepted, audits the rejection and throws with that finding's rule. */

@@ -16,13 +16,13 @@ import { outlookOf } from '@/lib/operations/review/outlook';
 import { summaryOf } from '@/lib/operations/review/summary';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
-import { withSharedAnswers } from '@/lib/runs/shared-answers';
 import { observe } from '@/lib/safety/next-start/next-start';
 import { nextStartRule } from '@/lib/safety/next-start/rule';
 import { Sources } from '@/lib/safety/next-start/sources';
 import { soundState } from '@/lib/state/layout';
 import { CONTAINER_HAZARDS, copy, HAZARDS, toolsFor } from '@/lib/testing/hazards';
 import { hosts } from '@/lib/testing/hosts';
+import { asInReviews, endlessReview } from '@/lib/testing/kept-answers';
 import { localCluster, put } from '@/lib/testing/local-cluster';
 import { localDocker } from '@/lib/testing/local-docker';
 import { localContext, localHost } from '@/lib/testing/local-host';
@@ -73,11 +73,18 @@ function plansOf(cluster) {
 }
 
 function contextOf(cluster) {
-  const conn = withSharedAnswers(localHost());
-  return { ...localContext(), runId: '', clusterId: cluster.id, connect: async () => conn };
+  const conn = asInReviews(localHost());
+  return {
+    ...localContext(),
+    runId: '',
+    clusterId: cluster.id,
+    connect: async () => conn,
+    inReview: endlessReview(),
+  };
 }
 
-const review = (ctx, plan) => nextStartRule.review({ ...ctx, plan, pending: planSteps(plan) });
+const review = (ctx, plan) =>
+  ctx.inReview(() => nextStartRule.review({ ...ctx, plan, pending: planSteps(plan) }));
 
 test('every operation has a plan or a reason', () => {
   expect(Object.keys(STOPPING_PLANS).sort()).toEqual(Object.keys(operations).sort());

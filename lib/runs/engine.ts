@@ -1,6 +1,7 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { afresh } from '@/lib/core/async/answers';
 import { toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault, outsideJob } from '@/lib/core/scheduler/faults';
@@ -138,7 +139,7 @@ async function interrupt(state: Engine, runId: string, cause: unknown): Promise<
 function launch(state: Engine, runId: string): void {
   const abort = new AbortController();
   setMaxListeners(0, abort.signal);
-  const ended = outsideJob(() => executeRun(runId, abort.signal, state.deps))
+  const ended = outsideJob(() => afresh(() => executeRun(runId, abort.signal, state.deps)))
     .catch((error) => {
       state.job?.report(error);
       logger().error({ err: error, runId }, 'the state of a run could not be saved');

@@ -6,7 +6,6 @@ import { operations } from '@/lib/registry/kinds';
 import { localContext } from '@/lib/testing/local-host';
 import type { Needs } from './action';
 import { unmetNeeds } from './needs';
-import { withSharedAnswers } from './shared-answers';
 
 async function unmet(...needs: Needs[]) {
   const ctx = localContext();
@@ -49,23 +48,4 @@ test('the engine’s source code does not hard-code any operation or action name
     return names.filter((name) => text.includes(`'${name}'`)).map((name) => `${file}: ${name}`);
   });
   expect(named).toEqual([]);
-});
-
-test('a preflight check runs the same command on a host only once', async () => {
-  const conn = withSharedAnswers(await localContext().connect('local'));
-  const pid = async (command: string) => (await conn.exec(command, { timeoutMs: 60_000 })).stdout;
-  expect(await pid('echo $$')).toBe(await pid('echo $$'));
-  expect(await pid('echo $$ ')).not.toBe(await pid('echo $$'));
-});
-
-test('it also reads a file or a listing only once', async () => {
-  const conn = withSharedAnswers(await localContext().connect('local'));
-  const options = { timeoutMs: 60_000, readOnly: true };
-  const read = async () => String(await conn.readFile('/proc/sys/kernel/random/uuid', options));
-  expect(await read()).toBe(await read());
-  const lines: string[] = [];
-  const list = () => conn.exec('echo $$', { ...options, onLine: (_stream, line) => lines.push(line) });
-  await list();
-  await list();
-  expect(lines).toEqual([lines[0], lines[0]]);
 });

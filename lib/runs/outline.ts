@@ -1,4 +1,5 @@
 import 'server-only';
+import { askingOnce } from '@/lib/core/async/answers';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import type { PlanPreview, StageOutline } from './outline-view';
 import type { Plan } from './plan';
@@ -19,5 +20,6 @@ export function outlineOf(plan: Plan): StageOutline[] {
 
 /** Returns the dry run of a plan; changes nothing. */
 export async function previewOf(clusterId: string, plan: Plan): Promise<PlanPreview> {
-  return { stages: outlineOf(plan), dryRun: await sharingSessions(() => previewPlan({ clusterId, plan })) };
+  const dryRun = await askingOnce(() => sharingSessions(() => previewPlan({ clusterId, plan })));
+  return { stages: outlineOf(plan), dryRun };
 }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
 import pMap from 'p-map';
+import { askingOnce } from '@/lib/core/async/answers';
 import { type AppError, findingOf, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
@@ -17,7 +18,6 @@ import { PreviewHosts } from './preview-hosts';
 import { bindStep, checkBeforeResume, effectsOf } from './registry';
 import type { ReviewContext } from './review-context';
 import { openFindings, ruleFindings } from './rules';
-import { withSharedAnswers } from './shared-answers';
 import { settledOrLeft, stopScope } from './stop';
 
 const HOSTS_AT_ONCE = 20;
@@ -56,11 +56,11 @@ function checksByHost(steps: PlanStep[], stops: boolean): HostChecks[] {
   }));
 }
 
-/** The steps that stop and start a node run the same checks on its host. */
-export function sharing(connect: Context['connect']): Context['connect'] {
+/** A host that does not respond is waited for only once. */
+function connectingOnce(connect: Context['connect']): Context['connect'] {
   const connections = new Map<string, Promise<HostConnection>>();
   return (hostId) => {
-    const connection = connections.get(hostId) ?? connect(hostId).then(withSharedAnswers);
+    const connection = connections.get(hostId) ?? connect(hostId);
     connections.set(hostId, connection);
     return connection;
   };
@@ -91,17 +91,19 @@ function unchecked(error: AppError, host: string | undefined, stops: boolean): F
 
 /** Checks what these steps of a plan need from their hosts. Changes nothing. */
 export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): Promise<Finding[]> {
-  const ctx = { ...base, connect: sharing(base.connect) };
+  const ctx = { ...base, connect: connectingOnce(base.connect) };
   const stops = steps.some((step) => effectsOf(step).stops.length > 0);
-  const found = await pMap(
-    checksByHost(steps, stops),
-    (checks) =>
-      checkHost(ctx, plan, checks).catch((error: unknown) => {
-        ctx.signal.throwIfAborted();
-        if (!isAppError(error)) throw error;
-        return [unchecked(error, checks.steps[0]?.host, stops)];
-      }),
-    { concurrency: HOSTS_AT_ONCE },
+  const found = await askingOnce(() =>
+    pMap(
+      checksByHost(steps, stops),
+      (checks) =>
+        checkHost(ctx, plan, checks).catch((error: unknown) => {
+          ctx.signal.throwIfAborted();
+          if (!isAppError(error)) throw error;
+          return [unchecked(error, checks.steps[0]?.host, stops)];
+        }),
+      { concurrency: HOSTS_AT_ONCE },
+    ),
   );
   return distinctFindings(found.flat());
 }
@@ -162,11 +164,11 @@ async function reviewed(
     signal,
     log: () => undefined,
     progress: () => undefined,
-    connect: sharing((hostId) => hosts.get(hostId, signal)),
+    connect: (hostId) => hosts.get(hostId, signal),
   };
   try {
     const found = await settledOrLeft(
-      scope.run(() => check(ctx)),
+      scope.run(() => askingOnce(() => check(ctx))),
       signal,
       GRACE_MS,
     );

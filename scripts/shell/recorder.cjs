@@ -5,7 +5,7 @@ const path = require('node:path');
 const root = path.resolve(__dirname, '../..');
 /** These files only pass on their callers' commands. */
 const RELAYS =
-  /^(scripts\/shell\/recorder|lib\/(core\/commands\/trace|protocols\/ssh\/(connect|exec|lease|queries)|inventory\/hosts\/connections|runs\/shared-answers|cluster\/installations\/remote|testing\/local-host))\.\w+$/;
+  /^(scripts\/shell\/recorder|lib\/(core\/commands\/trace|protocols\/ssh\/(connect|exec|lease|queries|shared-answers)|inventory\/hosts\/connections|core\/async\/(answers|progress)|cluster\/installations\/remote|testing\/local-host))\.\w+$/;
 const TEST_CODE = /\.test\.tsx?$|^(e2e|bench|lib\/testing)\//;
 const READS_SCRIPT = /^sh$|\bsh -s\b/;
 /** The SSH wrapper begins with the command that it runs, which is recorded separately. */

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { afresh } from '@/lib/core/async/answers';
 import { watchProgress } from '@/lib/core/async/progress';
 import { ScanMeter } from '@/lib/protocols/dolphindb/scan-time';
 import type { ActionContext } from '@/lib/runs/action';
@@ -38,7 +39,7 @@ export async function poll<T>(
     ctx.signal.throwIfAborted();
     const meter = new ScanMeter();
     const askedAt = performance.now();
-    const found = await watchProgress(renew, () => meter.run(ask));
+    const found = await watchProgress(renew, () => meter.run(() => afresh(ask)));
     if (found !== undefined) return found;
     const now = performance.now();
     const interval = Math.max(everyMs, Math.min((now - began) / 10, RAREST_MS));

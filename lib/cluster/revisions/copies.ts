@@ -1,6 +1,7 @@
 // The Raft group owns cluster.cfg and cluster.nodes. An edit of a controller's copy has no effect, and the next save erases it.
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { afresh } from '@/lib/core/async/answers';
 import { quote } from '@/lib/core/commands/quote';
 import { type EntryChange, entryChanges, withEntryChanges } from '@/lib/core/config/merge';
 import { db } from '@/lib/platform/db/client';
@@ -77,9 +78,9 @@ export async function editedCopies(
     if (suspects.length === 0) return [{ ...copy, text: copy.text, edits: [] }];
     const known = await lastSeen(clusterId, copy);
     if (group && !suspects.every((edit) => has(known, edit))) await sleep(CATCH_UP_MS);
-    const past = await textsSince(clusterId, key, await writtenAt(copy, via));
+    const past = await textsSince(clusterId, key, await afresh(() => writtenAt(copy, via)));
     // The controller may have rewritten it just before Deck asked for its age.
-    const text = (await readFiles([copy], via))[0]?.text ?? copy.text;
+    const text = (await afresh(() => readFiles([copy], via)))[0]?.text ?? copy.text;
     return [{ ...copy, text, edits: editsInCopy(key, inForce, text, [stored, ...past]) }];
   };
   return (await Promise.all(files.filter((file): file is Copy => isGroupKey(file.key)).map(judge))).flat();

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { dequal } from 'dequal';
 import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { afresh } from '@/lib/core/async/answers';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
@@ -116,7 +117,7 @@ async function compareSettled(cluster: ResolvedCluster, stored: StoredRevision):
   const mayLag = found.items.some((item) => isGroupKey(item.key) && item.group === item.stored);
   if (!cluster.spec.ha || !mayLag || leftMs <= 0) return found;
   await sleep(leftMs);
-  return compare(cluster, stored);
+  return afresh(() => compare(cluster, stored));
 }
 
 /** A run interrupted between writing and recording has still changed the cluster. If the cluster has that run's content, its revision becomes the applied one. Returns the drift from that revision. */

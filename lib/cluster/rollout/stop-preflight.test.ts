@@ -3,10 +3,11 @@ import { once } from 'node:events';
 import { copyFileSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type LaunchStore, setLaunchStore } from '@/lib/cluster/installations/launch/store';
+import { askingOnce } from '@/lib/core/async/answers';
 import { type Finding, forbids } from '@/lib/core/finding';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { PreflightContext } from '@/lib/runs/action';
-import { withSharedAnswers } from '@/lib/runs/shared-answers';
+import { asInReviews } from '@/lib/testing/kept-answers';
 import { localContext } from '@/lib/testing/local-host';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { dirForFile } from '@/lib/testing/temp-dir';
@@ -40,7 +41,7 @@ function context(after: (label?: string) => unknown = () => {}): PreflightContex
   const { conn, ...base } = localContext();
   const exec: HostConnection['exec'] = (command, options) =>
     conn.exec(command, options).finally(() => after(options.label));
-  const shared = withSharedAnswers({ ...conn, exec });
+  const shared = asInReviews({ ...conn, exec });
   return {
     ...base,
     connect: async () => shared,
@@ -56,7 +57,7 @@ test.each(['list processes', 'inspect agent1'])(
     answers.mockResolvedValue(false);
     const end = await start(agent);
     const ctx = context((label) => label === at && end());
-    expect(rules(await stopProcessPreflight(ctx, agent))).toEqual([]);
+    expect(rules(await askingOnce(() => stopProcessPreflight(ctx, agent)))).toEqual([]);
   },
 );
 
@@ -65,9 +66,9 @@ test.each([
   [worker, () => stopNodesPreflight(context(), { nodes: [worker] } as StopNodesArgs)],
 ])('a node that responds without a process blocks a stop only if that lasts (%#)', async (node, check) => {
   answers.mockResolvedValue(true);
-  expect(rules(await check())).toEqual(['LAUNCH-USER']);
+  expect(rules(await askingOnce(check))).toEqual(['LAUNCH-USER']);
   answers.mockResolvedValue(false).mockResolvedValueOnce(true);
-  expect(rules(await check()), 'it came and went').toEqual([]);
+  expect(rules(await askingOnce(check)), 'it came and went').toEqual([]);
   answers.mockResolvedValue(true).mockImplementationOnce(async () => Boolean(await start(node)));
-  expect(rules(await check()), 'it came back').toEqual([]);
+  expect(rules(await askingOnce(check)), 'it came back').toEqual([]);
 });

@@ -27,11 +27,11 @@ import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import type { LaunchDecision } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { afresh } from '@/lib/core/async/answers';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import type { PreflightContext } from '@/lib/runs/action';
 import { effectsOf } from '@/lib/runs/registry';
-import { afresh } from '@/lib/runs/shared-answers';
 import type { StopNodesArgs } from './args';
 import { bystanderPreflight } from './bystander-preflight';
 import { stepsBefore, stoppedBy } from './plan-position';
@@ -45,10 +45,10 @@ import { timeZonePreflight } from './zone-preflight';
  */
 async function unidentified(ctx: PreflightContext, node: NodeArgs): Promise<Finding[]> {
   if (!(await answers(node))) return [];
-  const remote = afresh(await hostOf(ctx, node.hostId));
-  const [before] = await portOwners(remote, [node.port]);
-  if ((await processOf(remote, node)) || !(await answers(node))) return [];
-  const [owner] = await portOwners(remote, [node.port]);
+  const remote = await hostOf(ctx, node.hostId);
+  const [before] = await afresh(() => portOwners(remote, [node.port]));
+  if ((await afresh(() => processOf(remote, node))) || !(await answers(node))) return [];
+  const [owner] = await afresh(() => portOwners(remote, [node.port]));
   if (owner?.inode !== before?.inode) return [];
   return [owner?.pid ? otherPaths(node, owner.pid) : hiddenProcess(node)];
 }

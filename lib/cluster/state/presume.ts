@@ -1,4 +1,5 @@
 // Lets a review continue while a time-out runs whose result is all but certain (ADR 069).
+import { forgetAnswers } from '@/lib/core/async/answers';
 
 /** Whether each guess has proved right. */
 export type Guesses = Promise<boolean>[];
@@ -22,5 +23,7 @@ export async function presuming<T>(work: (guesses?: Guesses) => Promise<T>): Pro
   const guesses: Guesses = [];
   const result = work(guesses);
   await Promise.allSettled([result]);
-  return (await Promise.all(guesses)).every(Boolean) ? result : work();
+  if ((await Promise.all(guesses)).every(Boolean)) return result;
+  forgetAnswers();
+  return work();
 }

@@ -1,5 +1,6 @@
 // The one place where background work is repeated, so that no failure of it goes unnoticed (ADR 055).
 import 'server-only';
+import { afresh } from '@/lib/core/async/answers';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { AppError } from '@/lib/core/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
@@ -106,7 +107,7 @@ class ScheduledJob implements Job {
     this.dueAt = Math.min(this.dueAt, now + inMs);
     if (this.isRunning) return;
     clearTimeout(this.timer);
-    const start = () => void collectFaults((faults) => this.round(faults));
+    const start = () => void collectFaults((faults) => afresh(() => this.round(faults)));
     this.timer = setTimeout(start, Math.max(0, this.dueAt - now)).unref();
   }
 

@@ -5,6 +5,7 @@ import { endOrphans, endRemote } from './kill';
 import { Link } from './link';
 import { runCommand } from './queries';
 import { SftpSessions } from './sftp';
+import { sharingAnswers } from './shared-answers';
 import type { ConnectOptions, HostConnection, SshTarget } from './types';
 import { uploadFile } from './upload';
 
@@ -16,17 +17,20 @@ export async function connectHost(
   const link = new Link(await dial(target, options), target, options.patienceMs);
   await endOrphans(link);
   const sftp = new SftpSessions(link);
-  return {
+  const reads: Parameters<typeof sharingAnswers>[0] = {
     address: link.address,
+    exec: (command, how) => runCommand(link, command, how),
+    readFile: (path, how) => readRemote(link, sftp, path, how),
+  };
+  return {
+    ...sharingAnswers(reads, target),
     get alive() {
       return !link.gone;
     },
-    exec: (command, how) => runCommand(link, command, how),
     writeFile: (path, content, how) => {
       traceShell({ file: path, content });
       return writeRemote(link, sftp, path, Buffer.from(content), how);
     },
-    readFile: (path, how) => readRemote(link, sftp, path, how),
     upload: (localPath, remotePath, how) => uploadFile(link, localPath, remotePath, how),
     close: () => void endRunning(link).finally(() => link.end()),
   };

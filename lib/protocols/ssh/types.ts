@@ -37,7 +37,7 @@ export interface ExecOptions {
   printsProgress?: boolean;
   /**
    * The command changes nothing, so it may share a shell with other such commands, and may run twice. `onLine` may
-   * be called only at its end. Not for a command that measures time, or tests sudo or the limits of a new login.
+   * be called only at its end. A review runs it once for all its checks. Not for a command that measures time, or tests sudo or the limits of a new login.
    */
   readOnly?: boolean;
   /** Run as root through sudo where the credential allows; throws SSH-NO-SUDO otherwise. */
@@ -71,6 +71,8 @@ export interface ExecResult {
   stderr: string;
   timedOut: boolean;
   cancelled: boolean;
+  /** How long ago the host gave this answer, if a review shares it. */
+  ageMs?: number;
 }
 
 export interface FileOptions extends ConnectOptions {

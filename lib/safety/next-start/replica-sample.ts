@@ -7,11 +7,11 @@ import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { filesIn } from '@/lib/cluster/storage/directories';
+import { afresh } from '@/lib/core/async/answers';
 import { type AppError, isAppError, toAppError } from '@/lib/core/errors';
 import { databaseOf } from '@/lib/protocols/dolphindb/chunk-census';
 import { localPartitions, type Partition } from '@/lib/protocols/dolphindb/chunk-files';
 import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';
-import { afresh } from '@/lib/runs/shared-answers';
 import { containerOf, placed } from './containers/state';
 import { skipHost } from './learn';
 import { lacks, lookCommand, parseLooks, type Sight } from './replica-files';
@@ -55,9 +55,12 @@ async function sightsOf(
   if (node.project && (!present || foreign)) return [];
   const dirs = paths.map((path) => ({ parameter: 'partition', path, essential: false }));
   const [onHost = []] = placed([dirs], present?.mounts, present);
-  const remote = afresh(await hostOf(sources.ctx, node.hostId));
+  const remote = await hostOf(sources.ctx, node.hostId);
   const command = lookCommand(onHost.map(filesIn), isTimed);
-  return parseLooks(await runCheck(remote, command, `look for the partitions of ${node.alias}`), Date.now());
+  return parseLooks(
+    await afresh(() => runCheck(remote, command, `look for the partitions of ${node.alias}`)),
+    Date.now(),
+  );
 }
 
 /** Looks for a sample of a node's partitions, or for these. Other checks report a node that admits no session. */

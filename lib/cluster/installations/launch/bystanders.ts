@@ -1,10 +1,10 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { afresh } from '@/lib/core/async/answers';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { HostContext } from '@/lib/runs/action';
-import { afresh } from '@/lib/runs/shared-answers';
 import { pathsOf } from '../paths';
 import { belongingTo, findNode, parseScan, runningBinary, scanCommand } from '../process/process-scan';
 import { runCheck } from '../remote';
@@ -77,7 +77,7 @@ export async function bystandersOf(ctx: HostContext, at: NodeArgs, nodes: NodeAr
   const first = await list(ctx);
   if (first.length === 0) return [];
   // A node that starts or exits during a listing is not recognised in it.
-  const second = await list(afresh(ctx));
+  const second = await afresh(() => list(ctx));
   return first.filter(({ row }) => second.some((each) => each.row.pid === row.pid));
 }
 

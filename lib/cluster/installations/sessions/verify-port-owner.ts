@@ -2,6 +2,7 @@ import 'server-only';
 import { hasLimitedReaders } from '@/lib/cluster/records/limited-readers';
 import type { InstallPaths, NodeArgs } from '@/lib/cluster/records/node';
 import { reportedFor } from '@/lib/cluster/records/reported-versions';
+import { afresh } from '@/lib/core/async/answers';
 import { closeAfter } from '@/lib/core/async/closing';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import type { CannotTell } from '@/lib/core/cannot-tell';
@@ -84,7 +85,8 @@ async function installedVersion({ hostId, dir }: NodeArgs): Promise<string | und
 }
 
 const onHosts: Witness = {
-  ownsPort: (node, { remember }) => (remember ? verifyOnce(node, () => ownsPort(node)) : ownsPort(node)),
+  ownsPort: (node, { remember }) =>
+    remember ? verifyOnce(node, () => afresh(() => ownsPort(node))) : afresh(() => ownsPort(node)),
   clusterOf,
   installedVersion,
 };
