@@ -1,14 +1,11 @@
-import { readdirSync } from 'node:fs';
 import type { Walk } from './cluster-side';
 import { median, verdict } from './measure';
+import { pagesOf } from './pages';
 import { measureSide } from './side';
 
 /** Returns the pages of a checkout that need no id but the cluster's. */
-const pagesOf = (cwd: string): string[] =>
-  readdirSync(`${cwd}/app/(console)`, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('/page.tsx') && !/\[(?!clusterId)|new\/\[/.test(file))
-    .map((file) => `/${file.slice(0, -'/page.tsx'.length)}`)
-    .sort();
+const plainPages = (cwd: string): string[] =>
+  pagesOf(cwd, 'app/(console)').filter((page) => page !== '/' && !/\[(?!clusterId)|new\/\[/.test(page));
 
 const sum = (values: number[]): number => values.reduce((all, value) => all + value, 0);
 
@@ -22,7 +19,7 @@ const FIGURES: [name: string, of: (walk: Walk) => number, target?: number][] = [
 /** Measures a Deck with one cluster of twelve nodes: its memory, and the first visit to each page. */
 export async function benchCluster(): Promise<void> {
   const other = process.env.BENCH_BASELINE;
-  const pages = pagesOf('.').filter((page) => pagesOf(other || '.').includes(page));
+  const pages = plainPages('.').filter((page) => plainPages(other || '.').includes(page));
   const measure = (cwd: string): Promise<Walk[]> => measureSide('bench/cluster-side.ts', cwd, pages);
   console.log(`\none cluster of 12 nodes, ${pages.length} pages${other ? '; the baseline comes first' : ''}`);
   const sides = [...(other ? [await measure(other)] : []), await measure('.')];

@@ -19,6 +19,7 @@ const benches: Record<string, () => Promise<void>> = {
   spec: async () => (await import('./spec')).benchSpec(),
   workload: async () => (await import('./workload')).benchWorkload(),
   counts: async () => (await import('./counts')).benchCounts(),
+  sweep: async () => (await import('./sweep')).benchSweep(),
   fleet: async () => (await import('./fleet')).benchFleet(),
   history: async () => (await import('./history')).benchHistory(),
   replicas: async () => (await import('./replicas')).benchReplicas(),

@@ -13,6 +13,10 @@ import { findShippedNode, installShippedNode, SHIPPED_MAJOR } from '../scripts/s
 
 // Use a minimal init on the hosts: twenty systemds need more inotify instances than the kernel's default of 128.
 const sshOnly = { hosts: 20, env: { SANDBOX_VERSION: 'none', SANDBOX_LEVEL: '2' } };
+const delayedLink = [
+  { command: 'vde_switch', package: 'vde-switch' },
+  { command: 'wirefilter', package: 'vde-wirefilter' },
+];
 const BENCHES = {
   config: { ...sshOnly, debian: [{ command: 'ansible-playbook', package: 'ansible-core' }] },
   upload: { ...sshOnly, debian: [{ command: 'scp', package: 'openssh-client' }] },
@@ -38,10 +42,7 @@ const BENCHES = {
     hosts: 3,
     env: { DECK_BENCH: 'distant' },
     client: true,
-    debian: [
-      { command: 'vde_switch', package: 'vde-switch' },
-      { command: 'wirefilter', package: 'vde-wirefilter' },
-    ],
+    debian: delayedLink,
     onRequest: true,
   },
   outage: { hosts: 3, env: { DECK_BENCH: 'outage' }, client: true, debian: [], onRequest: true },
@@ -58,6 +59,14 @@ const BENCHES = {
   spec: { hosts: 0, env: { DECK_BENCH: 'spec' }, client: true, debian: [] },
   // Starts a sandbox for each checkout itself.
   counts: { hosts: 0, env: { DECK_BENCH: 'counts' }, server: true, debian: [] },
+  // Starts a sandbox for each scene and checkout itself.
+  sweep: {
+    hosts: 0,
+    env: { DECK_BENCH: 'sweep' },
+    server: !process.env.BENCH_CHECKOUT,
+    debian: delayedLink,
+    onRequest: true,
+  },
   fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },
   history: { hosts: 0, env: { DECK_BENCH: 'history' }, client: true, debian: [] },
   replicas: { hosts: 0, env: { DECK_BENCH: 'replicas' }, server: true, debian: [] },

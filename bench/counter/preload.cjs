@@ -76,6 +76,21 @@ function countSessions({ prototype }) {
   // Only a client's socket has a URL. It gets its connection when the handshake has succeeded.
   before(prototype, 'setSocket', ({ url }) => url && record('sessions', () => `port ${new URL(url).port}`));
   before(prototype, 'send', ({ url }, data) => url && record('calls', () => callText(data)));
+  if (COUNT_DETAILS) timeAnswers(prototype);
+}
+
+/**
+ * Logs how long each call waited for its node. A session has one call at a time.
+ * @param {import('ws').WebSocket} prototype
+ */
+function timeAnswers(prototype) {
+  const answers = openSync(`${COUNT_LOG}.answers`, 'a', 0o600);
+  const asked = new WeakMap();
+  before(prototype, 'send', (self) => self.url && asked.set(self, { from: now(), ...requests.getStore() }));
+  before(prototype, 'emit', (self, event) => {
+    const call = event === 'message' && asked.get(self);
+    if (call) writeSync(answers, `${JSON.stringify({ ...call, to: now() })}\n`);
+  });
 }
 
 const WRAPPERS = {

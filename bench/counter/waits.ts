@@ -23,3 +23,18 @@ export function waitsByCall(entries: Entry[], periods: Period[]): Map<string, Wa
   }
   return waits;
 }
+
+/** The time from a call until a message of its node. */
+export type Answer = Pick<Period, 'from' | 'to'> & Pick<Entry, 'requestAt'>;
+
+/** Returns for how much of a period at least one node had a call to answer. */
+export function answeringMs(answers: Answer[], period: Pick<Period, 'from' | 'to'>): number {
+  let total = 0;
+  let reached = period.from;
+  for (const { from, to } of answers.toSorted((a, b) => a.from - b.from)) {
+    const end = Math.min(to, period.to);
+    total += Math.max(0, end - Math.max(from, reached));
+    reached = Math.max(reached, end);
+  }
+  return total;
+}
