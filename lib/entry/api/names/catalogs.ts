@@ -11,24 +11,12 @@ import { listPackages } from '@/lib/inventory/packages/packages';
 import { listPluginFiles } from '@/lib/inventory/plugins/store';
 import { db } from '@/lib/platform/db/client';
 import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
+import { hostNoun, type Named } from './select';
 
 /** Who asks, and about which cluster. The caller has already checked the role on that cluster. */
 export interface NameScope {
   access: Access;
   clusterId?: string | undefined;
-}
-
-export interface Named {
-  id: string;
-  name: string;
-  /** Other names that select it. */
-  also?: string[];
-  /** What tells it from others of the same name. */
-  detail?: string;
-  /** A host's address in config files. */
-  address?: string;
-  /** A host of the cluster, which wins over other hosts: many cluster files call their first host P1. */
-  isOwn?: boolean;
 }
 
 /** One kind of thing with names. `list` returns only what the caller may see, so errors can quote it. */
@@ -57,23 +45,19 @@ async function listHosts({ access, clusterId }: NameScope): Promise<Named[]> {
     where: { id: clusterId ?? '' },
     select: { spec: true, hosts: { select: { hostId: true, nodeAddress: true } } },
   });
-  const members = rows.filter(({ id }) => cluster?.hosts.some(({ hostId }) => hostId === id));
-  // Scripts may use a spec's keys, but never one that pages show as the name of another of its hosts.
-  const inSpec = (ClusterSpec.safeParse(cluster?.spec).data?.hosts ?? []).filter(
-    (host) => !members.some(({ name }) => name === host.name),
-  );
+  const inSpec = ClusterSpec.safeParse(cluster?.spec).data?.hosts ?? [];
   return rows.map(({ id, name, address: ssh, port, nodeAddress }) => {
     const member = cluster?.hosts.find(({ hostId }) => hostId === id);
     const address = member?.nodeAddress ?? nodeAddress ?? ssh;
     const isOwn = member !== undefined;
-    const own = isOwn ? inSpec.filter((host) => host.address === address).map((host) => host.name) : [];
-    return { id, name, address, isOwn, also: [...own, address, ssh, `${ssh}:${port}`], detail: address };
+    const key = inSpec.find((host) => isOwn && host.address === address && host.name !== address)?.name;
+    return { id, name, address, isOwn, key, also: [address, ssh, `${ssh}:${port}`] };
   });
 }
 
 export const hostCatalog: Catalog = {
   fields: /^(hostIds?|viaId|ids)$/,
-  noun: { en: 'host', zh: '主机' },
+  noun: hostNoun,
   list: listHosts,
 };
 

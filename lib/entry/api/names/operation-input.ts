@@ -6,8 +6,9 @@ import { AppError } from '@/lib/core/errors';
 import { HostSpec } from '@/lib/core/topology/spec';
 import { withProposedControllers } from '@/lib/operations/nodes/propose-controllers';
 import type { SetupInput } from '@/lib/operations/nodes/schemas';
-import { hostCatalog, type Named, type NameScope, upgradeCatalog } from './catalogs';
-import { mapStrings, select, unknownName, withIds } from './resolve';
+import { hostCatalog, type NameScope, upgradeCatalog } from './catalogs';
+import { mapStrings, unknownName, withIds } from './resolve';
+import { hostAddress, type Named } from './select';
 
 /** In an operation's input, these fields hold a host's address as config files have it. */
 const ADDRESS = /^(hosts?|\w+Hosts)$/;
@@ -30,11 +31,10 @@ export async function resolvedInput(input: object, scope: NameScope): Promise<ob
     if (!ADDRESS.test(field) || text === '' || text === 'localhost') return text;
     listing ??= hostsFor(input, scope);
     const hosts = await listing;
-    if (hosts.some(({ address }) => address === text)) return text;
-    const found = select(hostCatalog, hosts, text);
+    const found = hostAddress(hosts, text);
     // The review explains what is wrong with an unknown address.
     if (!found && !isIP(text)) throw unknownName(hostCatalog, hosts, text);
-    return found?.address ?? text;
+    return found ?? text;
   });
 }
 

@@ -1,9 +1,9 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
-import { type Catalog, catalogs, type Named, type NameScope } from './catalogs';
+import { type Catalog, catalogs, type NameScope } from './catalogs';
+import { listed, type Named, select } from './select';
 
-const MAX_LISTED = 20;
 /** An id of Deck's own making is never looked up, so a name cannot stand in for a deleted or hidden item. */
 const GENERATED = /^(c[a-z\d]{24}|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})$/;
 /** Users choose the keys below these fields. */
@@ -11,28 +11,6 @@ const OPAQUE = /^(spec|settings)$/;
 
 export const catalogOf = (field: string): Catalog | undefined =>
   catalogs.find(({ fields }) => fields.test(field));
-
-const listed = (items: Named[]): string =>
-  items
-    .slice(0, MAX_LISTED)
-    .map(({ id, name, detail }) => `${id}  ${name}${detail ? ` (${detail})` : ''}`)
-    .concat(items.length > MAX_LISTED ? ['…'] : [])
-    .join('\n');
-
-/** Returns the item that an id or name selects, if any. Throws NAME-AMBIGUOUS. */
-export function select({ noun }: Catalog, items: Named[], text: string): Named | undefined {
-  const named = items.filter(({ name, also }) => name === text || also?.includes(text));
-  const found = [items.filter(({ id }) => id === text), named.filter(({ isOwn }) => isOwn), named].find(
-    (each) => each.length > 0,
-  );
-  if (!found || found.length === 1) return found?.[0];
-  throw new AppError('NAME-AMBIGUOUS', {
-    en: `More than one ${noun.en} is called ${show(text)}.`,
-    zh: `有多个${noun.zh}名为 ${show(text)}。`,
-    seen: listed(found),
-    remedy: { en: 'Use one of the listed ids instead.', zh: '请改用所列的某个 ID。' },
-  });
-}
 
 export const unknownName = ({ noun }: Catalog, items: Named[], text: string): AppError =>
   new AppError('NOT-FOUND', {
@@ -74,7 +52,7 @@ export function withIds<T>(value: T, scope: NameScope, { strict = false } = {}):
     if (!catalog || text === '' || GENERATED.test(text)) return text;
     const list = lists.get(catalog) ?? catalog.list(scope);
     lists.set(catalog, list);
-    const found = select(catalog, await list, text);
+    const found = select(catalog.noun, await list, text);
     if (!found && strict) throw unknownName(catalog, await list, text);
     return found?.id ?? text;
   });

@@ -2,6 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { shownSetup } from '@/lib/operations/shared/mask-secrets';
+import { hostCatalog } from '../names/catalogs';
 import { request } from '../request';
 import { Text } from '../schemas';
 
@@ -9,6 +10,18 @@ const Gigabytes = z.record(z.string(), z.number());
 
 const Scaling = z.object({
   spec: ClusterSpec.describe('Secret values are `***`.'),
+  hosts: z
+    .array(
+      z.object({
+        id: z.string(),
+        name: z.string(),
+        address: z.string().optional().describe('Its address in config files.'),
+        key: z.string().optional().describe('Its name in `spec`.'),
+        also: z.array(z.string()).optional().describe('Its addresses, which also select it.'),
+        isOwn: z.boolean().optional().describe('Whether it is in the cluster.'),
+      }),
+    )
+    .describe('The names of the cluster’s hosts and of the candidates.'),
   candidates: z
     .array(
       z.object({
@@ -47,6 +60,9 @@ export const scaling = {
     summary: 'Read the hosts, ports and memory that new nodes could use',
     role: 'operator',
     output: Scaling,
-    run: ({ clusterId }, { access }) => shownSetup(clusterId, access),
+    run: async ({ clusterId }, { access }) => ({
+      ...(await shownSetup(clusterId, access)),
+      hosts: await hostCatalog.list({ access, clusterId }),
+    }),
   }),
 };

@@ -1,9 +1,10 @@
 // @needs hosts=0
 
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { updateMaintenance } from '@/lib/cluster/records/maintenance';
 import { registerReaders } from '@/lib/cluster/state/unfinished';
 import { AppError } from '@/lib/core/errors';
+import { finding } from '@/lib/core/make-finding';
 import type { RoleName } from '@/lib/core/roles';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { upgradeReader } from '@/lib/operations/upgrade/reader';
@@ -112,6 +113,32 @@ test('names select hosts, packages and licences, and never reveal a hidden clust
   expect(unknown).not.toMatch(/127\.0\.202|债券/);
 });
 
+test('a key of the spec never wins over the name that another host has in Deck', async () => {
+  const own = await storeTarget('swaps', 205);
+  const other = await storeTarget('options-2', 206);
+  const change = 'swaps --set addresses={"host":"h2","address":"127.0.205.9"}';
+  expect(await received('setup', change)).toMatchObject({ addresses: [{ host: '127.0.205.2' }] });
+  await db().host.update({ where: { id: other.hostId }, data: { name: 'h2' } });
+  await db().host.update({ where: { id: own.hostId }, data: { name: 'h3' } });
+  for (const [kind, flags, addresses] of [
+    ['setup', change, ['127.0.205.2', '127.0.206.1']],
+    ['destroy', 'swaps --set skipHosts=h3', ['127.0.205.1', '127.0.205.3']],
+  ] as const) {
+    const refusal = await received(kind, flags);
+    for (const part of ['NAME-AMBIGUOUS', ...addresses]) expect(refusal).toContain(part);
+  }
+  await db().host.update({ where: { id: other.hostId }, data: { name: 'elsewhere' } });
+  await db().host.update({
+    where: { id: own.hostId },
+    data: { name: 'swaps-1', nodeAddress: '127.0.205.8' },
+  });
+  const member = { where: { hostId: own.hostId }, data: { nodeAddress: '127.0.205.1' } };
+  await db().clusterHost.updateMany(member);
+  expect((await get('/clusters/swaps/scaling', client({}, 'operator').env.DECK_TOKEN)).hosts).toContainEqual(
+    expect.objectContaining({ name: 'swaps-1', address: '127.0.205.1', key: 'h1' }),
+  );
+});
+
 test('ha=true alone reaches the operation with its controllers', async () => {
   const hosts = [1, 2, 3].map((at) => ({ name: `h${at}`, address: `127.0.204.${at}` }));
   const more = { name: 'options', installDir: '/opt/options', deployedAt: new Date() };
@@ -147,6 +174,28 @@ test('an open upgrade, a pending restart and maintenance end only the status, an
     error: { code: 'INVALID' },
     open: [{ kind: 'run' }, { kind: 'upgrade' }, { kind: 'restart' }, { kind: 'maintenance' }],
   });
+});
+
+test('a dry run brings its review, and a blocked one is an error only without it', async () => {
+  const path = `/clusters/${scene.clusterId}/operations/restart`;
+  const { api } = client({}, 'operator');
+  const ask = (step: string, more = {}) =>
+    api.query<{ steps: unknown[] }>(`${path}/${step}`, { input: {}, ...more });
+  const plain = await ask('dry-run');
+  expect(plain.steps).not.toEqual([]);
+  expect(plain).not.toHaveProperty('review');
+  const review = await ask('review');
+  expect(await ask('dry-run', { review: true })).toEqual({ ...plain, review });
+
+  const blocker = finding.error('V-NET-01', { en: 'The port is taken.', zh: '端口已被占用。' });
+  const validate = vi.spyOn(operations.restart, 'validate').mockReturnValue([blocker]);
+  onTestFinished(() => validate.mockRestore());
+  await expect(ask('dry-run')).rejects.toMatchObject({ problem: { code: 'V-NET-01' } });
+  validate.mockClear();
+  const blocked = await deck(`run restart --cluster ${scene.clusterId} --dry-run --json`);
+  expect(blocked.code).toBe(3);
+  expect(JSON.parse(blocked.stdout)).toEqual({ review: expect.objectContaining({ blocked: true }) });
+  expect(validate).toHaveBeenCalledOnce();
 });
 
 test('the printed commands resume a failed run, and withdraw or approve a request', async () => {

@@ -27,7 +27,7 @@ export const enableHa: ClientCommand = verb(async (cluster, words, context) => {
   if (words.length === 0 && before.spec.hosts.length > 2) return perform(cluster, 'setup', asked, context);
   const own = controllers[0]?.host;
   const others = new Map<string, string>();
-  for (const word of words) others.set((await addressOf(word, before, context)) ?? word, word);
+  for (const word of words) others.set(addressOf(word, before) ?? word, word);
   others.delete(own ?? '');
   if (others.size !== 2 && others.size !== 4) throw wrongCount(before, own);
   const { room, hosts } = await chooseHosts(cluster, [...others.values()], before, context);

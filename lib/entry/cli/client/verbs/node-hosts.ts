@@ -3,6 +3,7 @@ import { isAppError } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
 import { type Claims, noClaims } from '@/lib/core/topology/claims';
 import type { HostSpec } from '@/lib/core/topology/spec';
+import { hostAddress } from '@/lib/entry/api/names/select';
 import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { Scaling } from '@/lib/entry/api/requests/scaling';
 import { targetsOf } from '@/lib/operations/nodes/node-addresses';
@@ -10,7 +11,7 @@ import { requireCapability } from '@/lib/state/refusals/layout';
 import { hostKeyFlags, loginFlags } from '../../commands/clusters';
 import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
-import { ensureHosts, findHosts } from '../ensure-hosts';
+import { ensureHosts } from '../ensure-hosts';
 import { EXIT, failure } from '../failure';
 import { readSecret } from '../secret-source';
 import { hostsIn, LOGIN_FLAGS, loginIn } from '../take-over-flags';
@@ -29,20 +30,16 @@ export async function roomOf({ id }: Cluster, { api }: Context): Promise<Room> {
 }
 
 /** Returns the address that nodes have on a host, which is given by any of its names or addresses. */
-export async function addressOf(word: string, room: Room, context: Context): Promise<string | undefined> {
-  const all = [...room.spec.hosts, ...room.candidates];
-  if (all.some(({ address }) => address === word)) return word;
-  const [host] = await findHosts([{ address: word }], context);
-  // The name that pages show for one of the cluster's hosts wins over a key of its spec.
-  const own = room.spec.hosts.find(({ address }) => address === (host?.nodeAddress ?? host?.address));
-  const named = own ?? all.find(({ name }) => name === word);
-  if (named) return named.address;
-  const [found] = host || !word.includes(':') ? [host] : await findHosts(hostsIn(word, {}), context);
-  return found && (found.nodeAddress ?? found.address);
+export function addressOf(word: string, { hosts }: Room): string | undefined {
+  try {
+    return hostAddress(hosts, word);
+  } catch (error) {
+    throw isAppError(error) ? failure(error, EXIT.usage) : error;
+  }
 }
 
-function unknownHost(word: string, { spec, candidates }: Room): UsageError {
-  const known = [...spec.hosts.map(({ address }) => ({ name: address, address })), ...candidates]
+function unknownHost(word: string, { hosts }: Room): UsageError {
+  const known = hosts
     .map(({ name, address }) => (name === address ? name : `${name} (${address})`))
     .join(', ');
   return new UsageError({
@@ -51,15 +48,14 @@ function unknownHost(word: string, { spec, candidates }: Room): UsageError {
   });
 }
 
-/** With an SSH flag, adds the hosts to Deck and signs in. The cluster's own hosts keep their logins. */
-async function connect(words: string[], room: Room, context: Context): Promise<boolean> {
+/** With an SSH flag, adds the hosts to Deck, signs in and returns their ids by word. The cluster's own hosts keep their logins. */
+async function connect(words: string[], room: Room, context: Context): Promise<Map<string, string>> {
   const { flags } = context;
-  const joining: string[] = [];
-  for (const word of new Set(words)) {
-    const found = await addressOf(word, room, context);
-    if (!room.spec.hosts.some(({ address }) => address === found)) joining.push(word);
-  }
-  if (joining.length === 0) return false;
+  const joining = [...new Set(words)].filter((word) => {
+    const found = addressOf(word, room);
+    return !room.spec.hosts.some(({ address }) => address === found);
+  });
+  if (joining.length === 0) return new Map();
   const login = await loginIn(flags);
   const wanted = hostsIn(joining.join('\n'), flags).map((host) => ({ ...host, login }));
   const hosts = await ensureHosts(wanted, { dryRun: flags['dry-run'], loginHint: LOGIN_FLAGS }, context);
@@ -68,7 +64,10 @@ async function connect(words: string[], room: Room, context: Context): Promise<b
       en: 'a dry run adds no hosts, so Deck cannot review this change. Leave out --dry-run. Deck then adds the hosts, and shows its review before it changes the cluster',
       zh: '试运行不会添加主机，因此 Deck 无法检查此变更。请去掉 --dry-run，Deck 会先添加主机，并在变更集群前显示检查结果',
     });
-  return true;
+  // Deck may store an address in another spelling. A word that stands for several hosts selects none.
+  return new Map(
+    hosts.length === joining.length ? joining.map((word, at) => [word, hosts[at]?.id ?? word]) : [],
+  );
 }
 
 interface Chosen {
@@ -87,8 +86,9 @@ export async function chooseHosts(
   context: Context,
 ): Promise<Chosen> {
   const connects = [...loginFlags, ...hostKeyFlags].some((flag) => context.flags[flag]);
-  const room = connects && (await connect(words, before, context)) ? await roomOf(cluster, context) : before;
-  const addresses = await Promise.all(words.map((word) => addressOf(word, room, context)));
+  const ids = connects ? await connect(words, before, context) : undefined;
+  const room = ids?.size ? await roomOf(cluster, context) : before;
+  const addresses = words.map((word) => addressOf(ids?.get(word) ?? word, room));
   const targets = targetsOf(
     room,
     { hosts: [] },

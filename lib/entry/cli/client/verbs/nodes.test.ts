@@ -40,20 +40,33 @@ async function sent(
   flags: Flags = {},
   spec: ClusterSpec = two,
   memory: Record<string, number> = {},
+  spare = 'spare',
 ): Promise<unknown> {
   const scaling = {
     spec,
+    hosts: [
+      { id: 'a', name: A, address: A, key: 'P1', isOwn: true },
+      {
+        id: 'b',
+        name: 'db-2',
+        address: B,
+        key: 'P2',
+        isOwn: true,
+        also: ['ssh.example', 'ssh.example:2222'],
+      },
+      { id: 'c', name: spare, address: C },
+      { id: 'd', name: 'shared', address: D },
+    ],
     candidates: [
-      { id: 'c', name: 'spare', address: C },
+      { id: 'c', name: spare, address: C },
       { id: 'd', name: 'shared', address: D },
     ],
     claims: { servers: {}, ports: [8801, 8802].map((port) => ({ server: D, port, owner: {} })) },
     memory: { hosts: memory },
   };
-  const hosts = [{ name: 'db-2', address: 'ssh.example', port: 2222, nodeAddress: B }];
   const { result, posts } = await run(command, line.split(' ').filter(Boolean), {
     flags: { confirm: 'lab', ...flags },
-    responses: { scaling, hosts, draft: { spec } },
+    responses: { scaling, draft: { spec } },
   });
   return posts[0] ? (posts[0][1] as { input: object }).input : result;
 }
@@ -108,6 +121,16 @@ test('a move keeps free ports, and adds an agent only if none comes along', asyn
   });
 });
 
+test.each<[ClientCommand, string]>([
+  [moveNodes, 'datanode1 P2'],
+  [addNodes, 'P2'],
+  [enableHa, 'P2 shared'],
+])('a word that is one host’s key and another’s name starts nothing (%#)', async (command, line) => {
+  expect(await sent(command, line, {}, two, {}, 'P2')).toMatchObject({
+    problem: { code: 'NAME-AMBIGUOUS', seen: expect.stringMatching(`${B}[^]*${C}`) },
+  });
+});
+
 test('ports and addresses come in pairs, also for a standalone server', async () => {
   expect(await sent(setPort, 'local 8849', {}, single)).toEqual({
     add: [{ ...single.nodes[0], port: 8849 }],
@@ -133,6 +156,7 @@ test.each(['P2 spare', 'P1 P2 spare'])('enable-ha %s gives three controllers', a
 
 test.each<[ClientCommand, string, string, Flags?, ClusterSpec?]>([
   [addNodes, '10.0.0.9', '--ssh-user USER'],
+  [addNodes, 'db-9', `db-2 (${B}), spare (${C})`],
   [addNodes, 'P1', '--role must be', { role: 'agent' }],
   [addNodes, 'P1 P2', 'only one host', { name: 'x' }],
   [addNodes, 'spare', '--zone: z1, z2', {}, zoned],
