@@ -187,3 +187,8 @@ test('a file names only a host that it adds, and only if the name is free', asyn
   await db().host.updateMany({ data: { port: port + 1 } });
   expect(await ensure(given, { name: 'db-1' })).toMatchObject({ name: `${address}:${port}` });
 });
+
+test('a file’s key, such as P1, is never a host’s name', async () => {
+  const host = await ensure({ 'host-key': [prints.ed25519] }, { name: 'P12' });
+  expect(host).toMatchObject({ name: `${address}:${port}` });
+});

@@ -70,7 +70,8 @@ export async function credentialIdOf(login: WantedLogin, { api }: Context): Prom
 
 /** A name never stops a deployment: if Deck refuses it, the host goes by its address. */
 async function named(host: Host, name: string | undefined, { api, out }: Context): Promise<Host> {
-  if (!name || name === host.name || isIP(name)) return host;
+  // P1, P2 and so on are the keys of every spec, so they would name several hosts.
+  if (!name || name === host.name || isIP(name) || /^P\d+$/.test(name)) return host;
   try {
     return await api.post<Host>(`/hosts/${host.id}`, { name });
   } catch (error) {
