@@ -5,6 +5,7 @@ import { DdbInt, DdbType } from './client';
 import { openSession } from './session';
 import {
   cancelShell,
+  endShells,
   endShellsOf,
   openShell,
   runInShell,
@@ -164,5 +165,28 @@ describe('shells', () => {
     expect((await runInShell(ids[4]!, 'eve', 'x')).result).toMatchObject({ value: 1 });
     for (const id of ids.slice(2)) runInShell(id, 'eve', 'slow').catch(() => {});
     await expect(shellOn(handler, 'eve')).rejects.toMatchObject({ code: 'SHELL-LIMIT' });
+  });
+
+  it('a one-off script closes no other shell, and no other closes its shell', async () => {
+    const { id, connect } = await shellOn(() => new DdbInt(1), 'joe');
+    const once = () => runInSomeShell({ owner: 'joe', script: 'x', isOneOff: true }, connect);
+    const exports: string[] = [];
+    for (let i = 0; i < 4; i++) exports.push((await once()).shellId);
+    await expect(once()).rejects.toMatchObject({ code: 'SHELL-LIMIT' });
+    expect((await runInShell(id, 'joe', 'x')).result).toMatchObject({ value: 1 });
+    for (let i = 0; i < 4; i++) await openShell('joe', connect);
+    for (const each of exports) expect(shellPage(each, 'joe', {})).toMatchObject({ value: 1 });
+  });
+
+  it('at the total limit, a one-off script is refused and an open one survives', async () => {
+    const { id, connect } = await shellOn(() => new DdbInt(1), 'joe');
+    onTestFinished(() => endShells(() => true, 'joe'));
+    const once = () => runInSomeShell({ owner: 'joe', script: 'x', isOneOff: true }, connect);
+    const { shellId } = await once();
+    for (let i = 0; i < 30; i++) await openShell(`user${i}`, connect);
+    await expect(once()).rejects.toMatchObject({ code: 'SHELL-LIMIT' });
+    await runInShell(id, 'joe', 'x');
+    await openShell('late', connect);
+    expect(shellPage(shellId, 'joe', {})).toMatchObject({ value: 1 });
   });
 });

@@ -25,6 +25,8 @@ interface Shell {
   place: string;
   /** The caller's key for the account. A script never runs in a shell that another login opened. */
   login: string;
+  /** It serves one script. It counts as busy until its caller ends it, and never displaces another shell. */
+  isOneOff: boolean;
   session: Session;
   connect: () => Promise<DdbSession>;
   lastUsed: number;
@@ -51,15 +53,15 @@ function sweep(): void {
   }
 }
 
-function makeRoom(owner: string): void {
+function makeRoom(owner: string, isOneOff: boolean): void {
   sweep();
   const idle = (all: Shell[]) =>
-    all.filter((shell) => shell.running === 0).sort((a, b) => a.lastUsed - b.lastUsed)[0];
-  const own = [...shells().values()].filter((shell) => shell.owner === owner);
+    all.filter((shell) => shell.running === 0 && !shell.isOneOff).sort((a, b) => a.lastUsed - b.lastUsed)[0];
+  const own = [...shells().values()].filter((shell) => shell.owner === owner && shell.isOneOff === isOneOff);
   const crowded =
     own.length >= MAX_PER_OWNER ? own : shells().size >= MAX_SHELLS ? [...shells().values()] : undefined;
   if (!crowded) return;
-  const victim = idle(crowded);
+  const victim = !isOneOff && idle(crowded);
   if (victim) {
     end(victim);
     return;
@@ -76,14 +78,15 @@ function makeRoom(owner: string): void {
 
 /**
  * Opens a session that stays open between requests, and returns its id. `connect` opens a signed-in session; it is
- * called again to cancel a script. The limit is 4 shells per user and 32 in total. At the limit, the longest-idle
- * shell is closed, or SHELL-LIMIT is thrown if all are busy. Idle shells close after 20 minutes.
+ * called again to cancel a script. The limit is 4 shells and 4 one-off shells per user, and 32 in total. At the limit,
+ * the longest-idle shell is closed, or SHELL-LIMIT is thrown if all are busy. Unused shells close after 20 minutes.
  */
 export async function openShell(
   owner: string,
   connect: () => Promise<DdbSession>,
   place = '',
   login = '',
+  isOneOff = false,
 ): Promise<string> {
   singleton('dolphindb-shell-sweeper', () =>
     startJob({
@@ -94,12 +97,22 @@ export async function openShell(
       run: async () => sweep(),
     }),
   );
-  makeRoom(owner);
+  makeRoom(owner, isOneOff);
   const session = (await connect()) as Session;
   // Any script may hold a secret, and a session with variables can no longer move.
   await closeOnError(session, () => protect(session, 'possible'));
   const id = randomUUID();
-  shells().set(id, { id, owner, place, login, session, connect, lastUsed: performance.now(), running: 0 });
+  shells().set(id, {
+    id,
+    owner,
+    place,
+    login,
+    isOneOff,
+    session,
+    connect,
+    lastUsed: performance.now(),
+    running: 0,
+  });
   return id;
 }
 
@@ -197,18 +210,19 @@ interface WantedShell {
   owner: string;
   place?: string;
   login?: string | undefined;
+  isOneOff?: boolean | undefined;
 }
 
 /** Returns the id of the requested shell, or of a new one if it does not exist or has closed. Throws like `openShell`. */
 export async function someShell(
-  { shellId, owner, place = '', login = '' }: WantedShell,
+  { shellId, owner, place = '', login = '', isOneOff }: WantedShell,
   connect: () => Promise<DdbSession>,
 ): Promise<string> {
   sweep();
   const shell = shells().get(shellId ?? '');
   return shell?.owner === owner && shell.place === place && shell.login === login
     ? shell.id
-    : openShell(owner, connect, place, login);
+    : openShell(owner, connect, place, login, isOneOff);
 }
 
 export interface ScriptHooks extends Pick<RunOptions, 'onPrint'> {

@@ -115,7 +115,8 @@ export async function runOneScript(
   };
   try {
     if (login) await logIn({ clusterId, ...login }, requester, actor);
-    const { result, durationMs } = await runClusterScript({ ...input, alias: node }, requester, actor, {
+    const request = { ...input, alias: node, isOneOff: true };
+    const { result, durationMs } = await runClusterScript(request, requester, actor, {
       onOpen(id) {
         shellId = id;
         if (signal.aborted) throw stopped(user.name);

@@ -99,6 +99,8 @@ export interface ScriptRequest extends OnNode {
   script: string;
   /** Which wizard step this completes when it succeeds. */
   completes?: 'database' | 'query' | undefined;
+  /** The caller ends the session after this script. */
+  isOneOff?: boolean;
 }
 
 export interface ScriptAnswer extends ScriptOutcome {
@@ -154,9 +156,16 @@ export async function runClusterScript(
   };
   try {
     await requireScriptsAllowed(request.clusterId, own?.user);
-    const { shellId, script } = request;
+    const { shellId, script, isOneOff } = request;
     const connect = () => connectTo(request, account);
-    const wanted = { shellId, owner: requester.id, script, place: locationOf(request), login: own?.id };
+    const wanted = {
+      shellId,
+      owner: requester.id,
+      script,
+      isOneOff,
+      place: locationOf(request),
+      login: own?.id,
+    };
     const answer = await runInSomeShell(wanted, connect, { ...hooks, timeoutMs: scriptMs });
     await remember(request);
     await end('ok');
