@@ -54,11 +54,11 @@ const Comparison = z.object({
 });
 export type Comparison = z.infer<typeof Comparison>;
 
-async function readSide(id: string, reader: RoleName, withPlugins = false): Promise<Side> {
+async function readSide(id: string, reader: RoleName): Promise<Side> {
   const config = await shownConfig(id, reader, { fresh: true });
   const cluster = await resolveCluster(id);
   const side = { name: cluster.name, config, dirs: cluster.installations.map(({ dir }) => dir) };
-  return withPlugins ? { ...side, plugins: await clusterPlugins(cluster, config) } : side;
+  return { ...side, plugins: await clusterPlugins(cluster, config) };
 }
 
 const maskedSecrets = {
@@ -81,7 +81,7 @@ export const configCompare = {
       requireOn(access, 'viewer', sourceClusterId);
       // Otherwise an operator of one cluster could test guesses at the other's secrets.
       const seesSecrets = [clusterId, sourceClusterId].every((id) => can(access, 'operator', id));
-      const read = (id: string): Promise<Side> => readSide(id, seesSecrets ? 'operator' : 'viewer', true);
+      const read = (id: string): Promise<Side> => readSide(id, seesSecrets ? 'operator' : 'viewer');
       const [source, target] = await Promise.all([read(sourceClusterId), read(clusterId)]);
       const found = compareClusters(source, target);
       const isMasked = [source, target].every(({ config }) => config.documents.some(({ hidden }) => hidden));

@@ -145,6 +145,11 @@ test('versions and plugins are compared, and of containers the loaded plugins', 
   expect(compareClusters(host, having({})).notes[0].en).toContain('Plugins are not compared');
 });
 
+const on = (own: Side, version: string | undefined): Side => ({
+  ...own,
+  plugins: { variant: '', nodes: [{ alias: 'd1', server: version } as NodePlugins] } as ClusterPlugins,
+});
+
 test.each([
   ['enableORCA=false', '3.00.4', true],
   ['enableORCA=true', '3.00.4', false],
@@ -154,10 +159,23 @@ test.each([
   ['regularArrayMemoryLimit=2048', '3.00.5', true],
   ['redoLogPurgeInterval=30', '3.00.5', true],
 ])('%s against the default of version %s differs: %s', (line, server, differs) => {
-  const on = (own: Side, version: string | undefined): Side => ({
-    ...own,
-    plugins: { variant: '', nodes: [{ alias: 'd1', server: version } as NodePlugins] } as ClusterPlugins,
-  });
   const found = rows(on(from(line), '3.00.5'), on(to(''), server));
   expect(found.includes(`datanode ${line.split('=')[0]}`)).toBe(differs);
+});
+
+test.each([
+  ['3.00.4', 'enableORCA=false', '3.00.5', 'default'],
+  [undefined, 'enableORCA=false', '3.00.5', 'default'],
+  ['3.00.5', 'enableORCA=true', '3.00.5', undefined],
+  ['3.00.4', 'redoLogPurgeInterval=5', '3.00.5', 'default'],
+  ['3.00.5', 'redoLogPurgeInterval=5', '3.00.5', undefined],
+  ['3.00.4', 'workerNum=5', '3.00.5', undefined],
+])('unset in version %s, against %s in %s, has the lock %s', (older, line, newer, locked) => {
+  const [source, target] = [on(from(''), older), on(to(line), newer)];
+  const [name] = line.split('=');
+  expect(rows(source, target)).toContain(['datanode', name, locked].join(' ').trim());
+  expect(rows(target, source)).toContain(`datanode ${name}`);
+  const promote = () => promotedDocuments(source, target, [{ role: 'datanode', name }]);
+  if (locked) expect(promote).toThrow(/default/);
+  else expect(promote()).toHaveLength(1);
 });

@@ -7,7 +7,7 @@ import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Role } from '@/lib/core/topology/spec';
-import { anonymiser, defaultOf, localKind, meaningOf, NODE_ADDRESS } from './meaning';
+import { anonymiser, defaultOf, localKind, meaningOf, NODE_ADDRESS, sharesDefault } from './meaning';
 import { type ConfiguredNode, configuredNodes } from './settings';
 import type { Held, Lock } from './words';
 
@@ -86,6 +86,7 @@ function parameters(sides: Pair<Side>): Omit<Comparison, 'problems'> {
       ['unread', isUnread(sides[0], from) || isUnread(sides[1], to)],
       ['mixed', new Set(from.map(meaning)).size > 1],
       ['command-line', to.some((node) => given(node) !== undefined && !node.settings.get(name)?.entry)],
+      ['default', from.some((node) => given(node) === undefined) && !sharesDefault(name, servers)],
     ];
     const values = nodes.flat().flatMap((node) => given(node) ?? []);
     const locked = localKind(name, values, anonymise) ?? obstacles.find(([, applies]) => applies)?.[0];
@@ -146,6 +147,7 @@ function plugins(found: Pair<ClusterPlugins>): Omit<Comparison, 'problems'> {
 const noPlugins: Text = {
   en: 'Plugins are not compared, because Deck cannot list them in both clusters. The Plugins page of each shows why.',
   zh: 'Deck 无法列出两个集群的插件，因此未比较插件。原因见各集群的“插件”页面。',
+  targets: ['page plugins'],
 };
 const onlyLoaded: Text = {
   en: 'Only loaded plugins are compared, because Deck cannot read the plugin files of both clusters.',

@@ -45,6 +45,14 @@ export function defaultOf(name: string, versions: string[]): string | undefined 
   return known?.sensitive ? undefined : known?.default?.toString();
 }
 
+/** Returns whether a parameter that is not set means the same on both sides, given their server versions. */
+export function sharesDefault(name: string, sides: string[][]): boolean {
+  const all = sides.flat();
+  const areKnown = sides.every((versions) => versions.length > 0);
+  if (CHANGED_DEFAULT.test(name)) return areKnown && new Set(all).size === 1;
+  return name !== 'enableORCA' || (areKnown && defaultOf(name, all) !== undefined);
+}
+
 /** Returns the same text for all values that mean the same. */
 export function meaningOf(name: string, value: string | undefined, anonymise: Anonymise): string | undefined {
   if (value === undefined || isSecret(name)) return value;

@@ -10,6 +10,10 @@ export const lockWords = {
   },
   mixed: { en: 'The source’s nodes have different values.', zh: '源集群各节点的值不一致。' },
   'command-line': { en: 'The target sets it on the command line.', zh: '目标集群通过命令行指定该参数。' },
+  default: {
+    en: 'The source does not set it, and the target’s version may have another default.',
+    zh: '源集群未设置该参数，而目标集群所用版本的默认值可能不同。',
+  },
   unread: { en: 'Its config file cannot be read now.', zh: '目前无法读取其配置文件。' },
 } satisfies Record<string, Text>;
 export type Lock = keyof typeof lockWords;
