@@ -55,7 +55,7 @@ test('a script with a token and the OpenAPI document changes a parameter with a 
   await page.getByLabel('Name', { exact: true }).fill('pipeline');
   await page.getByLabel('Role').selectOption('operator');
   await page.getByRole('combobox', { name: 'Clusters' }).selectOption('selected');
-  await page.getByRole('checkbox').check();
+  await page.getByRole('group', { name: 'Selected clusters' }).getByRole('checkbox').check();
   await page.getByRole('button', { name: 'Create token' }).click();
   const token = (await page.getByTestId('api-token').textContent()) ?? '';
   expect((await page.request.get('/api/v1/clusters')).status(), 'a session is no token').toBe(401);

@@ -265,7 +265,7 @@ export async function queryStep(page: Page): Promise<void> {
   await expect(ohlc.getByRole('row').nth(1)).not.toHaveText(first as string);
   await expect(page.getByText('market-data is deployed and answers queries.')).toBeVisible();
   await expect(page.getByRole('link', { name: 'controller1 · 10.0.0.80:8800' })).toBeVisible();
-  await expect(page.getByText('highAvailabilitySites=["10.0.0.80:8802", ')).toBeVisible();
+  await expect(page.getByText('sites = ["10.0.0.80:8802", ')).toBeVisible();
   await page.getByRole('link', { name: 'Finish and open Overview' }).click();
   await page.waitForURL(/\/clusters\/\w+$/);
 }

@@ -1,3 +1,4 @@
+// @needs hosts=0 shipped-node
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -46,10 +47,8 @@ test('a server without a mode is standalone, and keeps its rows over a restart',
   second.close();
 });
 
-test('Deck’s JavaScript program runs unchanged with the official client, and exits by itself', async ({
-  skip,
-}) => {
-  const node = findShippedNode() ?? skip(`The program needs Node.js 24. ${HOW_TO_GET_NODE}`);
+test('Deck’s JavaScript program runs unchanged with the official client, and exits by itself', async () => {
+  const node = findShippedNode() ?? expect.unreachable(`The program needs Node.js 24. ${HOW_TO_GET_NODE}`);
   const at = sandbox.install('connect', {});
   writeFileSync(join(at.server, 'dolphindb.cfg'), `localSite=${HOST}:8849:local8849\n`);
   sandbox.startSingle(at, []);

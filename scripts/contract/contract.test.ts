@@ -29,6 +29,8 @@ const sources = ['lib', 'app']
       file.endsWith('.ts') &&
       !/\.test\.ts$|\/(testing|fixtures|generated)\/|^lib\/protocols\/ssh\//.test(file),
   )
+  // Its programs are in Python, Java and other languages, and Deck never runs them.
+  .filter((file) => file !== 'lib/core/clients/snippets.ts')
   .map((file) => ({ file, source: readFileSync(file, 'utf8') }))
   .filter(({ source }) =>
     /\.(call|run)\(|dolphindb\/|DdbSession|\bfrom (get|load)\w+\(|\brecords\(/.test(source),

@@ -207,6 +207,7 @@ export const operationCommands: Command[] = [
     description: {
       en: 'Lists the differences in effective parameters, versions and plugins. Addresses, aliases and line order do not count, and secrets are masked. Exits with 1 if the clusters differ, or if a config file cannot be read. To promote parameters, open Config → Compare in the console.',
       zh: '列出生效参数、版本和插件的差异。地址、别名和行的顺序不算差异，机密信息会被隐藏。两个集群存在差异或配置文件无法读取时，退出码为 1。如需同步参数，请在控制台打开“配置 → 集群对比”。',
+      targets: ['POST /clusters/{clusterId}/config/review-promote'],
     },
     positionals: [
       CLUSTER,

@@ -15,7 +15,7 @@ test.each([
   [['dep'], ['deploy']],
   [
     ['help', 'config', ''],
-    ['pull', 'diff', 'apply'],
+    ['pull', 'diff', 'compare', 'apply'],
   ],
   [
     ['backup', '--no'],
