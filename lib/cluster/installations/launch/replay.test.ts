@@ -1,5 +1,4 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, readFileSync, readlinkSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeOf } from '@/lib/testing/operations/known';
@@ -54,12 +53,10 @@ test('a process starts with exactly the recorded variables, whatever their names
 });
 
 test('CPU affinity, nice and oom_score_adj are read from one process and given to the next', async () => {
-  const tuned = spawn('sh', [
-    '-c',
-    'echo 321 >/proc/$$/oom_score_adj; exec nice -n 7 taskset -c 0 sh -c "echo; exec sleep 60"',
-  ]);
+  const tuned = spawn('sh', ['-c', 'echo 321 >/proc/$$/oom_score_adj; exec nice -n 7 taskset -c 0 sleep 60']);
   onTestFinished(() => void tuned.kill());
-  await once(tuned.stdout, 'data');
+  // During each exec, the kernel shows an empty command line and environment. So wait for the last one.
+  await expect.poll(() => readFileSync(`/proc/${tuned.pid}/cmdline`, 'utf8').split('\0')[0]).toBe('sleep');
   const { scheduling } = parseSettings(sh(settingsCommand(tuned.pid)), 0);
   expect(scheduling).toMatchObject({ nice: expect.any(Number), oomScoreAdj: 321 });
   const show = 'grep Cpus_allowed_list /proc/self/status; nice; cat /proc/self/oom_score_adj';
