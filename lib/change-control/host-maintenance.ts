@@ -13,6 +13,8 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { activeError } from '@/lib/runs/conflict';
 import { blockingRuns } from '@/lib/runs/transitions';
+import type { PlanDryRun } from '@/lib/runs/view';
+import { dryRunAfter } from './dry-run';
 import { type ExaminedIntent, examineIntent, type Intent } from './intent';
 import { jointBasis, requireBasis } from './review-basis';
 import { Basis, Consent, type Started, StartOptions } from './schemas';
@@ -41,6 +43,8 @@ export interface HostReview {
   basis: string;
   /** Those that still need a run. */
   clusters: (Named & { review: ControlledReview })[];
+  /** In the order of `clusters`, if they were asked for. */
+  dryRuns?: PlanDryRun[];
 }
 
 /** A cluster without `started` keeps running until the others' requests are approved and the action is repeated. */
@@ -91,16 +95,22 @@ async function examineHost(
 }
 
 /** Reviews every cluster on a host. Changes nothing. */
-export async function reviewHostMaintenance(request: HostRequest, user: Actor): Promise<HostReview> {
+export async function reviewHostMaintenance(
+  request: HostRequest & { dryRun?: boolean | undefined },
+  user: Actor,
+): Promise<HostReview> {
   const { host, parts } = await examineHost(request, user);
   const clusters: HostReview['clusters'] = [];
+  const dryRuns: PlanDryRun[] = [];
   for (const { clusterId, name, subject, actor, busy } of parts) {
     const review = await reviewSubject(subject, actor, startTimeOf(request.startAt));
-    const findings = [...busy, ...review.findings];
-    clusters.push({ clusterId, name, review: { ...review, findings, word: review.word && host } });
+    const shown = { ...review, findings: [...busy, ...review.findings], word: review.word && host };
+    clusters.push({ clusterId, name, review: shown });
+    if (request.dryRun) dryRuns.push(await dryRunAfter(shown, subject));
   }
   const basis = jointBasis(parts.map(({ subject }) => subject));
-  return { basis, word: clusters.some(({ review }) => review.word) ? host : undefined, clusters };
+  const word = clusters.some(({ review }) => review.word) ? host : undefined;
+  return { basis, word, clusters, ...(request.dryRun && { dryRuns }) };
 }
 
 async function startAll(request: HostStart, user: Actor): Promise<HostOutcome> {

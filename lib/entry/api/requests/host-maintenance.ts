@@ -9,7 +9,7 @@ import {
 import { hostMaintenance } from '@/lib/operations/maintenance/host-state';
 import { request } from '../request';
 import { Started, Time } from '../schemas';
-import { Review, reviewBody } from './operation-schemas';
+import { DryRun, Review, reviewBody } from './operation-schemas';
 
 const Cluster = z.object({ clusterId: z.string(), name: z.string() });
 
@@ -18,6 +18,10 @@ const HostReview = z.object({
   word: Review.shape.word,
   basis: Review.shape.basis,
   clusters: z.array(Cluster.extend({ review: Review })).describe('The clusters that still need a run.'),
+  dryRuns: z
+    .array(DryRun)
+    .optional()
+    .describe('With `dryRun`: one for each of `clusters`. A blocked one has no steps.'),
 });
 export type HostReview = z.infer<typeof HostReview>;
 
@@ -51,12 +55,14 @@ export const hostMaintenanceRequests = {
     description: 'Needs the operator role on each of these clusters. This call changes nothing.',
     exempt: 'reads',
     reviews: 'host.maintenance',
-    input: HostRequest,
+    input: HostRequest.extend({
+      dryRun: z.boolean().optional().describe('Also return each cluster’s dry run.'),
+    }),
     output: HostReview,
     run: reviewHostMaintenance,
-    forApi({ word, basis, clusters: all }) {
+    forApi({ word, basis, dryRuns, clusters: all }) {
       const clusters = all.map((each) => ({ ...each, review: reviewBody(each.review) }));
-      return { word, basis, clusters, blocked: clusters.some(({ review }) => review.blocked) };
+      return { word, basis, dryRuns, clusters, blocked: clusters.some(({ review }) => review.blocked) };
     },
   }),
   changeHostMaintenance: request({

@@ -101,6 +101,11 @@ export const DryRun = named(
 );
 export type DryRun = z.infer<typeof DryRun>;
 
+export const ReviewedDryRun = named(
+  'ReviewedDryRun',
+  DryRun.extend({ review: Review.optional().describe('Present if you asked for it.') }),
+);
+
 export const OperationInfo = z.object({
   name: z.string(),
   summary: z.string(),

@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import { reviewedDryRun } from '@/lib/change-control/dry-run';
 import { Basis, Consent, PageOptions, StartOptions } from '@/lib/change-control/schemas';
 import { reviewOperation, startFromPage, startOperation } from '@/lib/change-control/start';
 import type { Subject } from '@/lib/core/subjects';
@@ -15,7 +16,7 @@ import { Paging, pageList, pageOf } from '../paging';
 import { parseStrictly } from '../parse';
 import { type AnyRequest, type Caller, request } from '../request';
 import { Started } from '../schemas';
-import { DryRun, OperationInfo, Review, reviewBody } from './operation-schemas';
+import { OperationInfo, Review, ReviewedDryRun, reviewBody } from './operation-schemas';
 
 const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = byKind;
 const kinds = Object.keys(all) as Kind[];
@@ -136,9 +137,20 @@ function routesOf(kind: Kind): [string, AnyRequest][] {
         'dry run',
         'Returns the safety checks, commands and file changes of each step. This call changes nothing.',
       ),
-      input: Input,
-      output: DryRun,
-      run: async (call, actor) => (await preview(await resolved(kind, call, actor), actor)).dryRun,
+      input: Input.extend({
+        review: z
+          .boolean()
+          .optional()
+          .describe('Also return the review. A blocked one is then no error, and has no steps.'),
+        startAt: StartOptions.shape.startAt.describe('The start time that the review assumes.'),
+      }),
+      output: ReviewedDryRun,
+      async run({ review, startAt, ...call }, actor) {
+        const asked = await resolved(kind, call, actor);
+        if (!review) return (await preview(asked, actor)).dryRun;
+        const found = await reviewedDryRun({ ...asked, startAt }, actor);
+        return { ...found, review: reviewBody(found.review) };
+      },
     }),
     [`start${name}`]: request({
       ...starting,

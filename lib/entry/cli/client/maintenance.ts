@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostOutcome } from '@/lib/change-control/host-maintenance';
 import { ENVIRONMENTS, withEnvironment } from '@/lib/core/cluster-environment';
 import type { HostReview } from '@/lib/entry/api/requests/host-maintenance';
+import type { DryRun } from '@/lib/entry/api/requests/operation-schemas';
 import type { Direction } from '@/lib/operations/maintenance/scope';
 import { UsageError } from '../usage-error';
 import { obtainConsent, refusal } from './ask';
@@ -34,7 +35,11 @@ async function idOf(host: string, { api }: Context): Promise<string> {
 async function reviewed(path: string, request: object, { api, out, flags }: Context): Promise<HostReview> {
   const deadline = performance.now() + Number(flags.timeout ?? PATIENCE_S) * 1000;
   for (let told = ''; ; await sleep(5000)) {
-    const review = await api.query<HostReview>(`${path}/review`, { ...request, startAt: flags['start-at'] });
+    const review = await api.query<HostReview>(`${path}/review`, {
+      ...request,
+      startAt: flags['start-at'],
+      dryRun: flags['dry-run'],
+    });
     const cause = review.clusters
       .flatMap((each) => each.review.findings)
       .find(({ rule }) => PASSING.includes(rule));
@@ -52,19 +57,11 @@ interface Request {
 }
 
 /** Prints the steps of each cluster's run. */
-async function previewAll(
-  host: string,
-  { direction, ...terms }: Request,
-  { clusters }: HostReview,
-  context: Context,
-): Promise<Outcome[]> {
-  const outcomes: Outcome[] = [];
-  for (const { clusterId, name, review } of clusters) {
+function previewAll({ clusters }: HostReview, dryRuns: DryRun[], context: Context): Outcome[] {
+  return clusters.map(({ name, review }, at) => {
     if (clusters.length > 1) context.out.line(withEnvironment(name, review.environment));
-    const path = `/clusters/${clusterId}/operations/maintenance-${direction}`;
-    outcomes.push(await previewSteps(path, { host, ...terms }, review, context));
-  }
-  return outcomes;
+    return previewSteps({ review, dryRun: dryRuns[at] }, context);
+  });
 }
 
 async function change(
@@ -75,9 +72,9 @@ async function change(
 ): Promise<number> {
   const { api, out, flags } = context;
   const path = `/hosts/${host}/maintenance`;
-  const review = await reviewed(path, request, context);
+  const { dryRuns = [], ...review } = await reviewed(path, request, context);
   for (const { clusterId } of review.clusters) api.touched.add(clusterId);
-  const early = endsWithReview(context) ? await previewAll(host, request, review, context) : undefined;
+  const early = endsWithReview(context) ? previewAll(review, dryRuns, context) : undefined;
   for (const each of review.clusters) {
     out.subject.cluster = each.name;
     printReview(each.review, context);
@@ -91,7 +88,7 @@ async function change(
   const asked = { word: review.word, findings, environment };
   const missing = review.blocked ? undefined : missingFlags(asked, flags);
   if (flags['dry-run']) {
-    const shown = early ?? (await previewAll(host, request, review, context));
+    const shown = early ?? previewAll(review, dryRuns, context);
     if (missing) out.progress(missing);
     out.result({ review, dryRuns: shown.map(({ dryRun }) => dryRun ?? null) });
     return shown.find(({ exitCode }) => exitCode !== EXIT.ok)?.exitCode ?? EXIT.ok;

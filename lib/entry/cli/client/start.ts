@@ -73,15 +73,15 @@ export function printReview(review: Review, context: Context): void {
 export const endsWithReview = ({ flags, out }: Context): boolean =>
   Boolean(flags['dry-run'] && process.stdout.isTTY && !out.json);
 
+/** A review, with its dry run if the command has --dry-run. */
+export interface Reviewed {
+  review: Review;
+  dryRun?: DryRun | undefined;
+}
+
 /** Prints what each step would do, and the safety checks between the steps. */
-export async function previewSteps(
-  path: string,
-  input: object,
-  review: Review,
-  { api, out, flags }: Context,
-): Promise<Outcome> {
-  if (review.blocked) return { review, exitCode: EXIT.rejected };
-  const dryRun = await api.query<DryRun>(`${path}/dry-run`, { input });
+export function previewSteps({ review, dryRun }: Reviewed, { out, flags }: Context): Outcome {
+  if (review.blocked || !dryRun) return { review, exitCode: EXIT.rejected };
   const printChecks = (checks: Text[]): void => {
     if (checks.length > 0) out.line(`[check] ${out.t(checks.reduce(joinTexts))}`);
   };
@@ -107,37 +107,39 @@ export async function previewSteps(
 }
 
 /** Prints a dry run: its steps, its review, and the flags that a start would need. */
-export async function preview(
-  path: string,
-  input: object,
-  review: Review,
-  context: Context,
-): Promise<Outcome> {
+export function preview({ review, dryRun }: Reviewed, context: Context): Outcome {
   const isLast = endsWithReview(context) && !review.blocked;
   if (!isLast) printReview(review, context);
-  const outcome = await previewSteps(path, input, review, context).finally(() => {
-    if (!isLast) return;
+  const outcome = previewSteps({ review, dryRun }, context);
+  if (isLast) {
     context.out.progress('');
     printReview(review, context);
-  });
+  }
   const missing = !review.blocked && missingFlags(review, context.flags, isLast);
   if (missing) context.out.progress(missing);
   return outcome;
 }
 
+/** Asks once, because every review reads the hosts. */
+export async function readReview(path: string, request: object, { api, flags }: Context): Promise<Reviewed> {
+  if (!flags['dry-run']) return { review: await api.query<Review>(`${path}/review`, request) };
+  const { review, ...dryRun } = await api.query<DryRun & { review: Review }>(`${path}/dry-run`, {
+    ...request,
+    review: true,
+  });
+  return { review, dryRun };
+}
+
 const SLOW_REVIEW_MS = 3000;
 
 /** Requests a review. If it is slow, a user at a terminal learns why. */
-export async function requestReview(
-  path: string,
-  request: object,
-  { api, out, flags }: Context,
-): Promise<Review> {
+export async function requestReview(path: string, request: object, context: Context): Promise<Reviewed> {
+  const { out, flags } = context;
   const timer = setTimeout(() => {
     if (process.stderr.isTTY && !out.json) out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
   }, SLOW_REVIEW_MS);
   try {
-    return await api.query<Review>(`${path}/review`, { ...request, startAt: flags['start-at'] });
+    return await readReview(path, { ...request, startAt: flags['start-at'] }, context);
   } finally {
     clearTimeout(timer);
   }
@@ -150,8 +152,8 @@ export async function startOperation(
 ): Promise<Outcome> {
   const { flags } = context;
   const path = `/clusters/${clusterId}/operations/${name}`;
-  const review = await requestReview(path, { input }, context);
-  if (flags['dry-run']) return preview(path, input, review, context);
+  const { review, dryRun } = await requestReview(path, { input }, context);
+  if (dryRun) return preview({ review, dryRun }, context);
   printReview(review, context);
   const started = await postConfirmed(`${path}/start`, { input }, review, context);
   return followStart(started, clusterId, context, follow ?? flags.wait);
@@ -162,11 +164,12 @@ export async function resumeRun(id: string, context: Context): Promise<Started> 
   const { flags } = context;
   const path = `/runs/${encodeURIComponent(id)}/resume`;
   // A run that this key has already resumed has no review, and Deck replays that resume.
-  const review = await requestReview(path, {}, context).catch((error: unknown) => {
+  const found = await requestReview(path, {}, context).catch((error: unknown) => {
     if (flags['idempotency-key'] && error instanceof Failure && error.exitCode === EXIT.rejected)
       return undefined;
     throw error;
   });
+  const review = found?.review;
   if (review) printReview(review, context);
   if (review?.findings.length) return postConfirmed(path, {}, review, context);
   await askToContinue(context, review?.environment);

@@ -56,7 +56,7 @@ async function perform(step: Step, { environment }: Plan, job: Job): Promise<Out
       ? followStart({ state: 'waiting', requestId }, id, context, true)
       : { exitCode: EXIT.ok };
   }
-  const review = step.review ?? (await reviewOf(step, job));
+  const review = step.review ?? (await reviewOf(step, job)).review;
   if (review.blocked || (context.flags.interactive && !step.review)) printReview(review, context);
   const started =
     operation === 'resume'
@@ -65,16 +65,16 @@ async function perform(step: Step, { environment }: Plan, job: Job): Promise<Out
   return followStart(started, id, context, true);
 }
 
-async function dryRun(plan: Plan, job: Job): Promise<Outcome & { dryRuns: unknown[] }> {
-  const { id, context } = job;
+function dryRun(plan: Plan, job: Job): Outcome & { dryRuns: unknown[] } {
+  const { context } = job;
   const [first] = plan.steps;
   const dryRuns: unknown[] = [];
   let exitCode: number = EXIT.ok;
   for (const step of plan.steps) {
-    const { operation, input, review } = step;
-    if (!input || !review || operation === 'resume') continue;
+    const { operation, review } = step;
+    if (!review || !step.dryRun) continue;
     context.out.line(`\n${context.out.t(step.title)}`);
-    const shown = await previewSteps(`/clusters/${id}/operations/${operation}`, input, review, context);
+    const shown = previewSteps({ review, dryRun: step.dryRun }, context);
     dryRuns.push({ operation, ...shown.dryRun });
     if (step === first || !step.dependent) exitCode ||= shown.exitCode;
   }

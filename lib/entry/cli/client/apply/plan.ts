@@ -2,7 +2,7 @@ import type { RequestSummary } from '@/lib/change-control/schemas';
 import type { Environment } from '@/lib/core/cluster-environment';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Draft } from '@/lib/entry/api/requests/drafts';
-import type { Review } from '@/lib/entry/api/requests/operation-schemas';
+import type { DryRun, Review } from '@/lib/entry/api/requests/operation-schemas';
 import type { Change, Changes } from '@/lib/operations/apply/schemas';
 import { wantedHosts } from '../../cluster-file/logins';
 import type { Context } from '../context';
@@ -16,6 +16,7 @@ export interface Step extends Change {
   /** For a setting, which has no run: where its input is posted. */
   path?: string;
   review?: Review | undefined;
+  dryRun?: DryRun | undefined;
 }
 
 export interface Plan extends Omit<Changes, 'changes'> {

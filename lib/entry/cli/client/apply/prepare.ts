@@ -30,7 +30,7 @@ async function requireReachable({ steps }: Plan, { wanted, id, context }: Job): 
 
 async function fixHosts(step: Step, ids: Map<string, string>, job: Job): Promise<void> {
   const { api, out } = job.context;
-  const { findings } = await reviewOf(step, job);
+  const { findings } = (await reviewOf(step, job)).review;
   const fixes = new Map(
     findings
       .filter(({ fix, host = '' }) => fix && ids.has(host))

@@ -9,7 +9,7 @@ import type { Review } from '@/lib/entry/api/requests/operation-schemas';
 import { missingFlags } from '../consent';
 import { linesOf } from '../deploy/checks';
 import { EXIT, Failure, failure } from '../failure';
-import { endsWithReview, printReview } from '../start';
+import { endsWithReview, printReview, type Reviewed, readReview } from '../start';
 import type { Job, Plan, Step } from './plan';
 
 const blocked = (seen: string[]): Failure =>
@@ -51,9 +51,10 @@ export function printPlan({ steps, environment }: Plan, { wanted: { name }, cont
   }
 }
 
-export async function reviewOf({ operation, input }: Step, { id, context: { api } }: Job): Promise<Review> {
-  if (operation === 'resume') return api.query<Review>(`/runs/${input?.runId}/resume/review`);
-  return api.query<Review>(`/clusters/${id}/operations/${operation}/review`, { input });
+export async function reviewOf({ operation, input }: Step, { id, context }: Job): Promise<Reviewed> {
+  if (operation === 'resume')
+    return { review: await context.api.query<Review>(`/runs/${input?.runId}/resume/review`) };
+  return readReview(`/clusters/${id}/operations/${operation}`, { input }, context);
 }
 
 /** Reviews every step that can be reviewed before the first one starts. Throws if one is blocked. */
@@ -64,11 +65,12 @@ export async function reviewAll({ steps }: Plan, job: Job): Promise<void> {
   for (const [index, step] of steps.entries()) {
     if (step.path) continue;
     const mayClear = index > 0 && step.dependent;
-    const review =
+    const found =
       step.input &&
       (await reviewOf(step, job).catch((error: unknown): undefined => {
         if (!(mayClear && error instanceof Failure && error.exitCode === EXIT.rejected)) throw error;
       }));
+    const review = found?.review;
     out.progress('');
     const hasHostFault = review?.findings.some((each) => forbids(each) && isHostFault(each.rule));
     if (!review || (review.blocked && mayClear && !hasHostFault)) {
@@ -78,7 +80,7 @@ export async function reviewAll({ steps }: Plan, job: Job): Promise<void> {
       });
       continue;
     }
-    step.review = review;
+    Object.assign(step, found);
     if (!endsWithReview(context)) printReview(review, context);
     const mayBeFrozen = flags['dry-run'] || flags['override-freeze'] || review.needsApproval;
     const stops = review.findings.filter((each) =>

@@ -40,11 +40,11 @@ export async function perform(
   const flags = { ...given.flags, yes: given.flags.yes || given.flags.confirm === name };
   const context = { ...given, flags };
   const path = `/clusters/${id}/operations/${kind}`;
-  const found = await requestReview(path, { input }, context);
+  const { review: found, dryRun } = await requestReview(path, { input }, context);
   // A blocked review may have no summary to tell whether the cluster would stop.
   const needsName = !found.word && (found.blocked || stopsCluster(kind, found));
   const review = needsName && !found.blocked ? { ...found, word: name } : found;
-  if (flags['dry-run']) return preview(path, input, review, context);
+  if (dryRun) return preview({ review, dryRun }, context);
   printReview(review, context);
   // The run that a repeated key has started blocks the review, and only Deck can replay that start.
   const mayReplay = flags['idempotency-key'] && found.blocked && !stopsCluster(kind, found);

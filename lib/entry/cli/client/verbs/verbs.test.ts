@@ -103,7 +103,8 @@ test.each([
     ];
     const checks = [text('Before'), text('Too')];
     const steps = [{ state: 'needed', title: text('Start'), checks, commands: ['sh start.sh'], files }];
-    const responses = { 'dry-run': { steps, finalChecks: [text('After')] } };
+    const review = { title: text('Review'), findings: [] };
+    const responses = { 'dry-run': { review, steps, finalChecks: [text('After')] }, review: undefined };
     const scene = { typed, flags: { 'dry-run': true, verbose }, responses };
     expect((await run(operate('start'), [], scene)).printed).toMatch(new RegExp(expected));
   },
