@@ -2,6 +2,7 @@
 
 import { Server } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
+import { healthWords } from '@/components/monitoring/picture/words';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
@@ -38,7 +39,12 @@ export const HostRow = memo(function HostRow({ clusterId, host, line, columnCoun
   const { address, name = address, id, nodes } = host;
   const up = nodes.filter(countsAsRunning).length;
   const hasFault = nodes.some((node) => isUnavailable(node) && !isHeld(node, run));
-  const words = t({ en: `${up}/${nodes.length} up`, zh: `${up}/${nodes.length} 在线` });
+  const isUnchecked = !hasFault && nodes.some(({ health }) => health === 'unknown');
+  const words = t(
+    isUnchecked
+      ? healthWords.unknown.text
+      : { en: `${up}/${nodes.length} up`, zh: `${up}/${nodes.length} 在线` },
+  );
   return (
     <tr
       data-host={name}

@@ -73,6 +73,17 @@ test('an unknown name that cannot be an id never reaches the handler', async () 
   expect(handle).not.toHaveBeenCalled();
 });
 
+test('a request for a fresh status says that a cluster is a draft or destroyed', async () => {
+  const id = await newCluster();
+  const refusal = (word: string) => ({
+    error: { code: 'STATUS-DRAFT', text: { en: expect.stringContaining(word) } },
+  });
+  expect(await get(`/clusters/${id}/status?fresh=true`)).toMatchObject(refusal('draft'));
+  await db().cluster.update({ where: { id }, data: { progress: { destroyed: { state: 'aside' } } } });
+  expect(await get(`/clusters/${id}/status?fresh=true`)).toMatchObject(refusal('destroyed'));
+  await db().cluster.delete({ where: { id } });
+});
+
 test('a cluster that has not been polled yet asks the client to try again', async () => {
   const id = await newCluster();
   await db().cluster.update({ where: { id }, data: { deployedAt: new Date() } });

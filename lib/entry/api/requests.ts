@@ -43,6 +43,7 @@ import { signIn } from './requests/sign-in';
 import { silences } from './requests/silences';
 import { specs } from './requests/specs';
 import { clusterState } from './requests/state';
+import { clusterStatus } from './requests/status';
 import { streams } from './requests/streams';
 import { support } from './requests/support';
 import { tableBackups } from './requests/table-backups';
@@ -100,6 +101,7 @@ const requests = {
   ...about(['clusters'], environment),
   ...about(['clusters'], specs),
   ...about(['clusters'], clusters),
+  ...about(['clusters'], clusterStatus),
   ...about(['users'], signIn),
   ...about(['health'], support),
   ...about(['health'], reports),

@@ -78,3 +78,11 @@ test('a cluster is not called stopped while some of its nodes may be running out
   expect(stateOf('stopped', 'unreachable')).toBe('unreachable');
   expect(stateOf('running', 'unreachable')).not.toBe('unreachable');
 });
+
+test.each([
+  [4, { state: 'unseen', down: 0 }],
+  [3, { state: 'nodes-down', down: 1 }],
+])('nodes that Deck has not checked yet are not down (%i of 6 run)', (running, expected) => {
+  const summary = { condition: 'nodes-down', counts: { datanode: { running, total: 6 } }, unchecked: 2 };
+  expect(rowCondition(summary as never)).toEqual(expected);
+});

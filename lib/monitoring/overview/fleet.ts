@@ -3,14 +3,16 @@ import { CONDITIONS, type Condition } from '@/lib/state/condition';
 
 export interface ClusterCondition {
   state: Condition;
-  /** Nodes that are not running. */
+  /** Nodes that Deck has checked, and that are not running. */
   down: number;
 }
 
-export const rowCondition = (summary: StatusSummary | undefined): ClusterCondition => ({
-  state: summary?.condition ?? 'unseen',
-  down: Object.values(summary?.counts ?? {}).reduce((sum, { running, total }) => sum + total - running, 0),
-});
+export function rowCondition(summary: StatusSummary | undefined): ClusterCondition {
+  const { condition = 'unseen', counts = {}, unchecked = 0 }: Partial<StatusSummary> = summary ?? {};
+  const down =
+    Object.values(counts).reduce((sum, { running, total }) => sum + total - running, 0) - unchecked;
+  return { state: condition === 'nodes-down' && unchecked > 0 && down === 0 ? 'unseen' : condition, down };
+}
 
 export interface FleetRow extends ClusterCondition {
   name: string;

@@ -1,12 +1,18 @@
 import type { ClusterStatus } from './types';
 
-export interface CadenceHooks {
+interface CadenceHooks {
   /** Milliseconds between polls, depending on whether the cluster is watched. */
   intervalMs: (watched: boolean) => number;
   /** Resolves when a background poll may start. Undefined means at once. */
   nextTurn?: () => Promise<void> | undefined;
   /** Whether a run explains why nodes come and go. */
   isChanging?: () => boolean;
+}
+
+export interface PollerHooks extends CadenceHooks {
+  changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
+  /** Called after every response from a controller, even if nothing changed. */
+  confirmed: (status: ClusterStatus) => void;
 }
 
 /** After a sign of trouble, Deck polls this often and for this long. Short failures would fall between other polls. */
@@ -68,13 +74,17 @@ export class Cadence {
   }
 
   hurry(): void {
-    for (const end of this.waits) end();
+    this.endWaits();
     this.wake();
   }
 
-  /** Polls of an unwatched cluster wait for their turn, until `hurry` is called. */
-  async turn(): Promise<void> {
-    const turn = !this.isWatched && this.hooks.nextTurn?.();
+  endWaits(): void {
+    for (const end of this.waits) end();
+  }
+
+  /** Polls of an unwatched cluster wait for their turn, unless they were asked for or `endWaits` is called. */
+  async turn(isAsked: boolean): Promise<void> {
+    const turn = !isAsked && !this.isWatched && this.hooks.nextTurn?.();
     if (!turn) return;
     await new Promise<void>((resolve) => {
       this.waits.add(resolve);

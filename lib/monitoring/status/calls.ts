@@ -36,6 +36,15 @@ export function answerOf(error: unknown): Answer | undefined {
   return undefined;
 }
 
+/** Returns whether one more bad sample would make a node count as failed. It must not come right after the last. */
+export const awaitsRepeat = (
+  ports: ReadonlyMap<string, PortSeen>,
+  calls: ReadonlyMap<string, CallSeen>,
+): boolean =>
+  [...ports.values(), ...calls.values()].some(
+    ({ result, times }) => (result === 'silent' || result === 'fails') && times < SILENT_TIMES,
+  );
+
 /** Detects hung nodes with small calls: to suspect nodes, to a few others in turn, and on the sessions kept from those calls. */
 export class CallWatch {
   readonly seen = new Map<string, CallSeen>();

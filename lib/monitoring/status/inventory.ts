@@ -30,6 +30,9 @@ export interface WatchedCluster {
   replication?: { role: 'master' | 'slave'; master: string } | undefined;
 }
 
+export const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
+  [...nodeArgs.values()].filter(holdsMetadata);
+
 function replicationOf({
   nodes,
   nodeSettings,

@@ -13,7 +13,7 @@ import { healthz } from './healthz';
 import { liveEventStream, setVisible } from './live-stream';
 import { startStatus } from './manager';
 import { metricsText } from './prometheus';
-import { statusOf } from './status';
+import { refreshStatus, statusOf } from './status';
 import type { ClusterStatus } from './types';
 import { applyDelta, type LiveEvents, readSnapshot } from './wire';
 
@@ -153,6 +153,24 @@ test('the status is read again when a run ends, without waiting for the next pol
   await db().run.update({ where: { id: run.id }, data: { status: 'succeeded' } });
   emitRunEvent({ runId: run.id, what: 'changed' });
   await expect.poll(() => statusOf(clusterId)?.leader?.alias).toBe('c3');
+});
+
+test('a request for a fresh status does not wait for the timer', async () => {
+  for (const leader of [1, 3]) {
+    controllers.leader = leader;
+    expect(await refreshStatus(clusterId)).toBe(true);
+    expect(statusOf(clusterId)?.leader?.alias).toBe(`c${leader}`);
+  }
+});
+
+test('a draft has no fresh status, and has one as soon as it is deployed', async () => {
+  const { id } = await db().cluster.findFirstOrThrow({ where: { name: 'draft' } });
+  expect(await refreshStatus(id)).toBe(false);
+  await db().cluster.update({ where: { id }, data: { deployedAt: new Date() } });
+  expect(await refreshStatus(id)).toBe(true);
+  expect(statusOf(id)?.nodes).toHaveLength(3);
+  await db().cluster.update({ where: { id }, data: { deployedAt: null } });
+  expect(await refreshStatus(id)).toBe(false);
 });
 
 test('a deleted cluster is reported as gone on the stream, and its status snapshot is dropped', async () => {

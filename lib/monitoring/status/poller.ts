@@ -1,37 +1,26 @@
 import 'server-only';
 import { opener } from '@/lib/cluster/installations/sessions/leader';
-import type { NodeArgs } from '@/lib/cluster/records/node';
 import { logger } from '@/lib/core/logger';
-import { holdsMetadata } from '@/lib/core/topology/roles';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { LATE_MS, repliesLate, usualDelayMs } from '@/lib/protocols/dolphindb/reply-times';
 import { isOverdue, SILENT_TIMES } from '@/lib/state/node/evaluate';
-import { Cadence, type CadenceHooks, hasWorsened } from './cadence';
-import { CallWatch, MAX_HELD } from './calls';
-import type { WatchedCluster } from './inventory';
+import { Cadence, hasWorsened, type PollerHooks } from './cadence';
+import { awaitsRepeat, CallWatch, MAX_HELD } from './calls';
+import { controllersOf, type WatchedCluster } from './inventory';
 import { FactsWatch } from './leader-facts';
 import { type Inspection, LeaderLink, siteKey } from './leader-link';
-import { Loop } from './loop';
+import { Loop, type Work } from './loop';
 import { allNodes, mergeStatus, type Observed } from './merge';
 import { PortWatch } from './ports';
 import { ProcessWatch } from './processes';
 import type { ClusterStatus } from './types';
 import { unlistedNodes } from './unlisted';
 
-export interface PollerHooks extends CadenceHooks {
-  changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
-  /** Called after every response from a controller, even if nothing changed. */
-  confirmed: (status: ClusterStatus) => void;
-}
-
 /** After a poll has taken this long, its predecessor's table stands only while the leader is known to run. */
 const OUTDATED_MS = 8000;
 const GUARD_MS = { watched: 100, idle: 1000 };
 /** A usual delay beyond the leader's heartbeat time-out may come from stalls instead of load. */
 const STALL_MS = 8000;
-
-const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
-  [...nodeArgs.values()].filter(holdsMetadata);
 
 /** Keeps one cluster's status current from three independent sources: the leader, port probes and, for silent nodes, SSH. */
 export class ClusterPoller {
@@ -66,12 +55,8 @@ export class ClusterPoller {
     this.cadence = new Cadence(hooks, () => this.wake());
     const interval = (): number => this.cadence.nextMs();
     this.loops = [
-      new Loop(() => this.paced(() => this.poll()), interval),
-      // Wait for the first poll. Before it, every node would be a suspect and get a throwaway connection.
-      new Loop(
-        () => (this.hasPolled || this.isPollLate ? this.paced(() => this.probe()) : Promise.resolve()),
-        interval,
-      ),
+      new Loop(this.paced(this.poll), interval),
+      new Loop(this.paced(this.probe), interval, () => awaitsRepeat(this.ports.seen, this.calls.seen)),
     ];
     this.guardLink();
   }
@@ -107,7 +92,8 @@ export class ClusterPoller {
       this.link.close();
       this.link = new LeaderLink(controllersOf(cluster));
     }
-    this.soon();
+    // Before the first poll, there is nothing to show.
+    if (this.status) this.soon();
   }
 
   /** Registers a viewer. Returns a function that unregisters it. */
@@ -139,6 +125,15 @@ export class ClusterPoller {
     for (const loop of this.loops) loop.wake();
   }
 
+  /** Resolves once the status rests on a poll, and then a probe, that started after this call. */
+  async refresh(): Promise<void> {
+    for (const loop of this.loops) {
+      this.cadence.endWaits();
+      await loop.next();
+    }
+    if (this.merging && !this.isStopped) this.merge();
+  }
+
   stop(): void {
     this.isStopped = true;
     clearTimeout(this.guard);
@@ -149,12 +144,14 @@ export class ClusterPoller {
     this.link.close();
   }
 
-  private async paced(work: () => Promise<void>): Promise<void> {
-    await this.cadence.turn();
-    if (!this.isStopped) await work();
+  private paced(work: Work): Work {
+    return async (isAsked) => {
+      await this.cadence.turn(isAsked);
+      if (!this.isStopped) await work.call(this, isAsked);
+    };
   }
 
-  private async poll(): Promise<void> {
+  private async poll(isAsked: boolean): Promise<void> {
     const { link } = this;
     const began = performance.now();
     const timer = setInterval(() => this.whileLate(performance.now() - began), LATE_MS).unref();
@@ -169,7 +166,8 @@ export class ClusterPoller {
     if (isFirst) this.loops[1]?.wake();
     this.checkProcesses();
     if (this.status) this.hooks.confirmed(this.status);
-    if (inspection.leader) void this.facts.round(link, inspection.leader, () => this.soon());
+    const facts = inspection.leader && this.facts.round(link, inspection.leader, () => this.soon());
+    if (isAsked) await facts;
   }
 
   /** The other sources keep the status current while the controllers take their time. */
@@ -214,6 +212,8 @@ export class ClusterPoller {
   }
 
   private async probe(): Promise<void> {
+    // Before the first poll, every node would be a suspect and get a throwaway connection.
+    if (!this.hasPolled && !this.isPollLate) return;
     const nodes = allNodes(this.cluster.nodes, this.table?.rows ?? []);
     const suspect = (alias: string) => !this.online.has(alias);
     const unlisted = unlistedNodes(this.cluster.nodes, this.table?.rows ?? []);

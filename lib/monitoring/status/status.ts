@@ -1,5 +1,7 @@
 import 'server-only';
+import { inventoryChanged } from '@/lib/cluster/records/changes';
 import { type Access, can, fullAccess } from '@/lib/core/access';
+import { untilAborted } from '@/lib/core/async/until-aborted';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';
 import { onHub, statusHub } from './hub';
 import type { ClusterStatus, StatusSummary } from './types';
@@ -8,10 +10,24 @@ import type { LiveNow } from './wire';
 
 /** Longer than the interval between requests from a tab that polls `liveNow`. */
 const ASKED_MS = 15_000;
+/** Hung controllers can hold a poll up for a minute, and that is when users need the status most. */
+const FRESH_MS = 3000;
 
 /** Returns a cluster's latest status. Undefined for a draft and just after startup. */
 export function statusOf(clusterId: string): ClusterStatus | undefined {
   return statusHub().pollers.get(clusterId)?.status;
+}
+
+/** Waits for a poll that starts after this call. Returns false if it is late or the cluster is not polled. */
+export async function refreshStatus(clusterId: string): Promise<boolean> {
+  // A run that has just ended may have deployed the cluster, or changed its nodes.
+  await inventoryChanged();
+  const poller = statusHub().pollers.get(clusterId);
+  if (!poller) return false;
+  return untilAborted(poller.refresh(), AbortSignal.timeout(FRESH_MS)).then(
+    () => poller.errors.length === 0,
+    () => false,
+  );
 }
 
 /** Returns the summary of every deployed cluster for the clusters page. */

@@ -19,11 +19,13 @@ export function summarizeStatus(
     counts[role] = { running: count.running + Number(countsAsRunning(node)), total: count.total + 1 };
   }
   const { clusterId, at, source, leader, quorum, version, licenceExpires } = status;
+  const unchecked = status.nodes.filter(({ health }) => health === 'unknown').length;
   return {
     clusterId,
     at,
     source,
     counts,
+    ...(unchecked > 0 && { unchecked }),
     leader: leader?.alias ?? null,
     ...(quorum ? { quorum } : {}),
     ...(version ? { version } : {}),

@@ -115,6 +115,8 @@ export interface StatusSummary {
   source: StatusSource;
   /** Running and total nodes, by role. */
   counts: Partial<Record<DdbRole, { running: number; total: number }>>;
+  /** The number of nodes that Deck has not checked yet, if any. */
+  unchecked?: number;
   leader: string | null;
   quorum?: RaftMembers;
   version?: string;

@@ -7,7 +7,7 @@ import { JobOutput, OfSchedule } from '@/lib/workspace/jobs/output-types';
 import { StopActivityInput } from '@/lib/workspace/jobs/types';
 import { request } from '../request';
 import { EpochMs, Text } from '../schemas';
-import { currentStatus } from './clusters';
+import { currentStatus } from './status';
 
 const Owned = z.object({ node: z.string(), id: z.string(), user: z.string() });
 const Script = Owned.extend({ text: z.string() });

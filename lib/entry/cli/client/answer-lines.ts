@@ -2,7 +2,7 @@ import { type Environment, withEnvironment } from '@/lib/core/cluster-environmen
 import { formatTime } from '@/lib/core/format/units';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Answers, Step } from '@/lib/entry/api/answers';
-import type { Status } from '@/lib/entry/api/requests/clusters';
+import type { Status } from '@/lib/entry/api/requests/status-schemas';
 import { levelWords } from '@/lib/health/words';
 import { withoutRepeats } from '@/lib/state/repeats';
 import { presentTolerance } from '@/lib/state/service-words';

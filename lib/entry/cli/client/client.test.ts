@@ -53,7 +53,7 @@ function answer(url: string, key: unknown, body: string): object {
   if (url.endsWith('/review')) return { title: { en: 'Configure', zh: '' }, findings: [slow] };
   if (url.includes('/runs/')) return { status: 'succeeded', active: false, stages: [], warning };
   if (url.includes('/open-items')) return { open: [] };
-  if (url.endsWith('/status')) return { ...health, nodes: [] };
+  if (url.endsWith('/status?fresh=true')) return { ...health, nodes: [] };
   if (!url.endsWith('/start'))
     return { items: [{ id: 'c1', name: 'prod', deployed: true, health }], next: null };
   const { documents = [] } = JSON.parse(body).input;

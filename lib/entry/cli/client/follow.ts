@@ -13,7 +13,8 @@ import { EXIT } from './failure';
 import { deadlineOf, explainingInterrupt, requestStays, runContinues } from './interrupt';
 import { openWaits, waitNews } from './waits';
 
-const POLL_MS = 1000;
+/** The pause between reads is a share of the time waited, so that it adds little to a short run. */
+const PAUSE = { share: 0.05, leastMs: 100, mostMs: 1000 };
 const PROGRESS_MS = 15_000;
 
 /** How far a start got. All but `exitCode` is the JSON result. */
@@ -33,7 +34,10 @@ async function poll<T>(
   isOver: (value: T) => boolean,
 ): Promise<T> {
   api.retries.outlastOutages(deadline);
-  for (; ; await sleep(POLL_MS)) {
+  const began = performance.now();
+  const pauseMs = (): number =>
+    Math.min(PAUSE.mostMs, PAUSE.leastMs + PAUSE.share * (performance.now() - began));
+  for (; ; await sleep(pauseMs())) {
     const value = await api.get<T>(path);
     if (isOver(value) || performance.now() >= deadline) return value;
   }

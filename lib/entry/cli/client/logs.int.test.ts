@@ -94,7 +94,7 @@ test('status says why a node is down, and how to read its log', async () => {
   const nodes = [{ alias: 'datanode1', role: 'datanode', health: 'stopped' }];
   const get = context.api.get.bind(context.api);
   vi.spyOn(context.api, 'get').mockImplementation(async (path) =>
-    path.endsWith('/status') ? { nodes, problems: [] } : get(path),
+    path.endsWith('/status?fresh=true') ? { nodes, problems: [] } : get(path),
   );
   expect(await status('prod', context)).toBe(1);
   expect(context.stdout.slice(-2)).toEqual([WHY, '  To read its log: deck logs prod datanode1']);

@@ -2,8 +2,9 @@ import { destroyStates } from '@/lib/cluster/records/destroyed';
 import { environmentMark } from '@/lib/core/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { type Locale, pick, type Text } from '@/lib/core/text';
-import type { Cluster, Status } from '@/lib/entry/api/requests/clusters';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
 import type { Outage } from '@/lib/entry/api/requests/logs';
+import type { Status } from '@/lib/entry/api/requests/status-schemas';
 import { besideBadge, grouped } from '@/lib/health/groups';
 import { type Level, levels } from '@/lib/health/types';
 import { levelWords, verdictWords } from '@/lib/health/words';
@@ -189,7 +190,9 @@ async function printStatus(argument: string, context: Context): Promise<number> 
   const name = argument || flags.cluster;
   if (name) {
     const cluster = await api.cluster(name);
-    const { nodes, ...health } = await api.get<Status>(`/clusters/${cluster.id}/status`);
+    const { nodes, ...health } = await api.get<Status>(
+      `/clusters/${cluster.id}/status?fresh=${!flags.watch}`,
+    );
     printAnswers([{ ...cluster, health }], context);
     printClusters([{ ...cluster, health }], context);
     out.line('');

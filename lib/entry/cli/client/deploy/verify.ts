@@ -1,7 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
-import type { Status } from '@/lib/entry/api/requests/clusters';
+import type { Status } from '@/lib/entry/api/requests/status-schemas';
 import type { Context } from '../context';
 import { EXIT, Failure, failure } from '../failure';
 import { reasonLines } from '../status';
@@ -10,7 +9,6 @@ import { proposePolicy } from './policies';
 import type { Wanted } from './wanted';
 
 const PATIENCE_MS = 60_000;
-const POLL_MS = 500;
 
 /** Controllers can list a removed node as stopped until they restart. */
 function withoutRemoved(status: Status, spec: Existing['spec']): Status {
@@ -21,18 +19,20 @@ function withoutRemoved(status: Status, spec: Existing['spec']): Status {
   return { ...status, nodes, total: nodes.length, healthy };
 }
 
-/** Returns a status that Deck observed after the comparison, or undefined if none arrives. */
+/** Returns a status that Deck observed after the comparison, if any. It asks again only while nodes are coming up or slow to reply. */
 async function freshStatus(
   { id, at, spec }: Existing,
   justStarted: boolean,
   { api }: Context,
 ): Promise<Status | undefined> {
   let fresh: Status | undefined;
-  for (const deadline = performance.now() + PATIENCE_MS; performance.now() < deadline; await sleep(POLL_MS)) {
-    const status = await api.get<Status>(`/clusters/${id}/status`).catch((error: unknown): undefined => {
-      if (!(error instanceof Failure && error.problem.code === 'STATUS-UNKNOWN')) throw error;
-    });
-    if (!status || status.at <= at) continue;
+  for (const deadline = performance.now() + PATIENCE_MS; performance.now() < deadline; ) {
+    const status = await api
+      .get<Status>(`/clusters/${id}/status?fresh=true`)
+      .catch((error: unknown): undefined => {
+        if (!(error instanceof Failure && error.problem.code === 'STATUS-UNKNOWN')) throw error;
+      });
+    if (!status || (status.late && status.at <= at)) continue;
     fresh = withoutRemoved(status, spec);
     const settling =
       justStarted || status.nodes.some(({ health }) => health === 'starting' || health === 'unknown');

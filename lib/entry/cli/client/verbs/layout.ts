@@ -1,6 +1,7 @@
 import { show } from '@/lib/core/show';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
-import type { Cluster, Status } from '@/lib/entry/api/requests/clusters';
+import type { Cluster } from '@/lib/entry/api/requests/clusters';
+import type { Status } from '@/lib/entry/api/requests/status-schemas';
 import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
 import { Failure } from '../failure';
