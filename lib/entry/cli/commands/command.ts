@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import type { ClientCommand } from '../client/context';
 import type { Invocation } from '../invocation';
 import type { Flags } from '../usage';
@@ -23,7 +23,7 @@ interface Described {
   name: string;
   /** One short line without a full stop. */
   summary: Text;
-  description?: Text;
+  description?: Remedy;
   positionals?: Positional[];
   /** Without --lang, and for a client command without --json and the connection's flags. */
   flags: Flag[];

@@ -171,7 +171,8 @@ test.each([
   ['3.00.5', 'redoLogPurgeInterval=5', '3.00.5', undefined],
   ['3.00.4', 'workerNum=5', '3.00.5', undefined],
 ])('unset in version %s, against %s in %s, has the lock %s', (older, line, newer, locked) => {
-  const [source, target] = [on(from(''), older), on(to(line), newer)];
+  const source = on(from(''), older);
+  const target = on(to(line), newer);
   const [name] = line.split('=');
   expect(rows(source, target)).toContain(['datanode', name, locked].join(' ').trim());
   expect(rows(target, source)).toContain(`datanode ${name}`);

@@ -4,7 +4,7 @@ import type { ConfigView } from '@/lib/cluster/revisions/types';
 import { isClusterOnly, parameter } from '@/lib/core/config/catalogue';
 import { hideSecrets, isSecret } from '@/lib/core/config/secret-values';
 import { groupBy } from '@/lib/core/group-by';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Role } from '@/lib/core/topology/spec';
 import { anonymiser, defaultOf, localKind, meaningOf, NODE_ADDRESS, sharesDefault } from './meaning';
@@ -144,7 +144,7 @@ function plugins(found: Pair<ClusterPlugins>): Omit<Comparison, 'problems'> {
   return { differences, notes: hasFiles ? [] : [onlyLoaded] };
 }
 
-const noPlugins: Text = {
+const noPlugins: Remedy = {
   en: 'Plugins are not compared, because Deck cannot list them in both clusters. The Plugins page of each shows why.',
   zh: 'Deck 无法列出两个集群的插件，因此未比较插件。原因见各集群的“插件”页面。',
   targets: ['page plugins'],
