@@ -170,7 +170,8 @@ async function examinePlan<I extends Asked, F, S>(
 }
 
 /** Runs one review, which may include a dry run. */
-const reviewing = <T>(work: () => Promise<T>): Promise<T> => withUnstoredAddresses(() => askingOnce(work));
+export const reviewing = <T>(work: () => Promise<T>): Promise<T> =>
+  withUnstoredAddresses(() => askingOnce(work));
 
 /** Returns an operation's case with all findings of its review. It waits only once for a host that does not respond. */
 export const examineWhole = <I extends Asked, F, S>(

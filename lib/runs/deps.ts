@@ -16,6 +16,13 @@ export interface RunDeps {
   reconnectMs: number;
 }
 
+/** A review's state, checks and dry run need only one login to each host. */
+export const reviewDeps = (): RunDeps => ({
+  ...productDeps(),
+  connectHost: async (target, options) =>
+    (await import('@/lib/inventory/hosts/connections')).reviewConnection(target, options),
+});
+
 /** Returns the production dependencies. Modules load on first use, so that nothing opens at import. */
 export function productDeps(): RunDeps {
   return {

@@ -1,6 +1,7 @@
 import 'server-only';
 import { askingOnce } from '@/lib/core/async/answers';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
+import { reviewDeps } from './deps';
 import type { PlanPreview, StageOutline } from './outline-view';
 import type { Plan } from './plan';
 import { previewPlan } from './preview';
@@ -20,6 +21,8 @@ export function outlineOf(plan: Plan): StageOutline[] {
 
 /** Returns the dry run of a plan; changes nothing. */
 export async function previewOf(clusterId: string, plan: Plan): Promise<PlanPreview> {
-  const dryRun = await askingOnce(() => sharingSessions(() => previewPlan({ clusterId, plan })));
+  const dryRun = await askingOnce(() =>
+    sharingSessions(() => previewPlan({ clusterId, plan, deps: reviewDeps() })),
+  );
   return { stages: outlineOf(plan), dryRun };
 }

@@ -9,7 +9,7 @@ import { distinctFindings } from '@/lib/core/merge-findings';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext, Needs } from './action';
 import { runRedactor } from './connections';
-import { productDeps, type RunDeps } from './deps';
+import { productDeps, type RunDeps, reviewDeps } from './deps';
 import { unmetNeeds } from './needs';
 import { oversizedFiles } from './oversized-files';
 import type { Plan, PlanStep } from './plan';
@@ -112,7 +112,7 @@ export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): P
 export function preflightPlan(clusterId: string, plan: Plan, context?: ReviewContext): Promise<Finding[]> {
   const steps = planSteps(plan);
   // In turn, or the preflight check would take the rules' commands for other users of the files.
-  return reviewed({ clusterId, runId: '', plan }, productDeps(), async (ctx) => [
+  return reviewed({ clusterId, runId: '', plan }, reviewDeps(), async (ctx) => [
     ...oversizedFiles(steps),
     ...(await preflight(ctx, plan, steps)),
     ...(await hazards(ctx, plan, steps, context)),
@@ -154,7 +154,8 @@ async function reviewed(
   deps: RunDeps,
   check: (ctx: Context) => Promise<Finding[]>,
 ): Promise<Finding[]> {
-  const scope = stopScope(new AbortController().signal, REVIEW_MS);
+  const over = new AbortController();
+  const scope = stopScope(over.signal, REVIEW_MS);
   const { signal } = scope;
   setMaxListeners(0, signal);
   const hosts = new PreviewHosts(deps, signal, planSteps(plan));
@@ -175,6 +176,8 @@ async function reviewed(
     const redact = runRedactor([], [], plan);
     return found.map((each) => (each.seen ? { ...each, seen: redact(hosts.redact(each.seen)) } : each));
   } finally {
+    // Giving back a shared connection does not stop the commands on it.
+    over.abort();
     scope.end();
     hosts.close();
   }

@@ -1,7 +1,8 @@
 import 'server-only';
 import { oneOfEach } from '@/lib/cluster/installations/paths';
+import { withListing } from '@/lib/cluster/installations/process/host-listing';
 import { readScan } from '@/lib/cluster/installations/process/identify';
-import { belongingTo, findNode, scanCommand } from '@/lib/cluster/installations/process/process-scan';
+import { belongingTo, findNode, pathsCommand } from '@/lib/cluster/installations/process/process-scan';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote } from '@/lib/core/commands/quote';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
@@ -25,11 +26,8 @@ export async function processesOn(
     for (const at of oneOfEach(nodes)) {
       // Read the clock first, so that a slow response cannot make a process look younger than it is.
       const now = steadyNow().getTime();
-      const { stdout } = await conn.exec(scanCommand(at), {
-        timeoutMs: CHECK_MS,
-        readOnly: true,
-        label: `processes of ${quote(at.dir)}`,
-      });
+      const options = { timeoutMs: CHECK_MS, readOnly: true, label: `processes of ${quote(at.dir)}` };
+      const stdout = await withListing((command) => conn.exec(command, options), [pathsCommand(at)]);
       const here = nodes.filter(({ dir }) => dir === at.dir);
       const own = belongingTo(await readScan({ conn, signal: AbortSignal.timeout(CHECK_MS) }, stdout, here));
       for (const node of here) {

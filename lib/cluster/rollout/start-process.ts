@@ -121,7 +121,7 @@ function startAction(role: Managed): Action<NodeStepArgs> {
       };
     },
     async check(ctx, { node, since }) {
-      const { state } = await inspectNode(await hostOf(ctx), node);
+      const { state } = await inspectNode(await hostOf(ctx), node, { stateOnly: true });
       return state === 'proven' && (await allRestarted(ctx, [node], since)) ? 'done' : 'needed';
     },
     async apply(ctx, { node }) {

@@ -1,5 +1,6 @@
 // The SSH connections that all background jobs and the pages' short reads share (ADR 008). Runs have their own.
 import 'server-only';
+import { currentAnswers } from '@/lib/core/async/answers';
 import { closeAfter } from '@/lib/core/async/closing';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { isAppError } from '@/lib/core/errors';
@@ -7,9 +8,12 @@ import { isInJob } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { carriers } from '@/lib/protocols/ssh/dial';
+import { hostScope } from '@/lib/protocols/ssh/logins';
 import { type PoolOptions, SshPool } from '@/lib/protocols/ssh/pool';
-import type { HostConnection } from '@/lib/protocols/ssh/types';
+import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 import { targetFor } from './target';
+
+type Endpoint = Pick<SshTarget, 'address' | 'port'>;
 
 /** A host that is needed less often gets fewer than two logins an hour anyway. */
 const KEPT = { hosts: 1000, idleMs: 35 * 60_000 };
@@ -31,7 +35,10 @@ export function keepHostConnections(): void {
 
 /** The caller closes it. A user's request asks sudo again, because they may just have changed its rules. */
 export async function sharedConnection(hostId: string, options: PoolOptions): Promise<HostConnection> {
-  const target = await targetFor(hostId);
+  return sharedWith(await targetFor(hostId), options);
+}
+
+async function sharedWith(target: SshTarget, options: PoolOptions): Promise<HostConnection> {
   const get = (): Promise<HostConnection> => hostPool().get(target, { retrySudo: !isInJob(), ...options });
   const connection = await get();
   // A job looks again by itself, and takes the loss as a sign.
@@ -49,8 +56,21 @@ function withSecondTry(connection: HostConnection, get: () => Promise<HostConnec
   return Object.assign(Object.create(connection) as HostConnection, { exec });
 }
 
+const loginKey = (host: Endpoint): string => `login ${hostScope(host)}`;
+
+function renew(hosts: Endpoint[]): void {
+  hostPool().renew(hosts);
+  for (const host of hosts) currentAnswers()?.set(loginKey(host), true);
+}
+
+/** Returns a shared connection whose login is no older than the current review. The caller closes it. */
+export function reviewConnection(target: SshTarget, options: PoolOptions): Promise<HostConnection> {
+  if (!currentAnswers()?.has(loginKey(target))) renew([target]);
+  return sharedWith(target, options);
+}
+
 /** Makes the next use of a cluster's hosts sign in again, so that it sees what a run would. */
 export async function renewLogins(clusterId: string): Promise<void> {
   const where = { clusters: { some: { clusterId } } };
-  hostPool().renew(await db().host.findMany({ where, select: { address: true, port: true } }));
+  renew(await db().host.findMany({ where, select: { address: true, port: true } }));
 }

@@ -21,7 +21,7 @@ const LEAVES_PROCESS = /(?<!&)&(\s|\)|$)|\btimeout /;
 
 const canShare = (command: string, how: ExecOptions): boolean =>
   how.readOnly === true &&
-  !(how.stdin || how.into || how.terminal || how.keepEnvironment) &&
+  !(how.stdin || how.into || how.terminal || how.keepEnvironment || how.newSession) &&
   !LEAVES_PROCESS.test(command);
 
 /** Only a channel of its own tells a signal, or sudo's NOEXEC, from an exit code. */

@@ -37,9 +37,11 @@ export interface ExecOptions {
   printsProgress?: boolean;
   /**
    * The command changes nothing, so it may share a shell with other such commands, and may run twice. `onLine` may
-   * be called only at its end. A review runs it once for all its checks. Not for a command that measures time, or tests sudo or the limits of a new login.
+   * be called only at its end. A review runs it once for all its checks. Not for a command that measures time.
    */
   readOnly?: boolean;
+  /** Keeps a read-only command out of the shared shell, because it tests sudo or the limits of a new login. */
+  newSession?: boolean;
   /** Run as root through sudo where the credential allows; throws SSH-NO-SUDO otherwise. */
   root?: boolean;
   /**
@@ -102,6 +104,8 @@ export interface UploadOptions extends WriteFileOptions {
 /** One pooled connection to one host; every call has a deadline and rejects when the connection is lost. */
 export interface HostConnection {
   readonly address: string;
+  /** The same for all connections that reach one host as one user. */
+  readonly asker?: string;
   /** False once the connection was closed or lost. */
   readonly alive: boolean;
   /** Runs `sh -c command` in its own process group. A cancel or timeout kills the whole group. */

@@ -3,15 +3,16 @@ import type { Settings } from '@/lib/cluster/backup-files/server-items';
 import { readConfigText } from '@/lib/cluster/installations/config-text';
 import { missingCommand, showsMissing } from '@/lib/cluster/installations/missing';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { asCheck, withListing } from '@/lib/cluster/installations/process/host-listing';
 import { readScan } from '@/lib/cluster/installations/process/identify';
 import {
   belongingTo,
   findNode,
+  pathsCommand,
   type ScannedProcess,
-  scanCommand,
 } from '@/lib/cluster/installations/process/process-scan';
 import { unitsCommand } from '@/lib/cluster/installations/process/systemd-scan';
-import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import { hostOf } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -103,10 +104,9 @@ export class Sources {
         missingCommand(node),
         unitsCommand(node),
         `printf 'LOGIN %s\\n' "$(id -un)"; date +'NOW %s.%N'; read -r u _ </proc/uptime; echo "UPTIME $u"`,
-        scanCommand(node),
       ].join('\n');
       const remote = await hostOf(this.ctx, node.hostId);
-      const output = await runCheck(remote, command, 'list processes');
+      const output = await withListing(asCheck(remote, 'list processes'), [command, pathsCommand(node)]);
       const own = this.cluster.installations.find((at) => at.hostId === node.hostId && at.dir === node.dir);
       const login = /^LOGIN (.*)$/m.exec(output)?.[1] ?? '';
       const changed = [...output.matchAll(/^CHANGED (\S+) (.*)$/gm)];

@@ -34,13 +34,12 @@ function usersCommand(at: NodeArgs): string {
 
 /** Returns the command whose output `parseBystanders` reads. */
 export const bystandersCommand = (at: NodeArgs): string =>
-  `${scanCommand(at)}\necho @table\n${tableCommand()}\n${usersCommand(at)}`;
+  `${tableCommand(scanCommand(at))}\n${usersCommand(at)}`;
 
 /** Returns the other users of an installation. Its nodes' launchers and children are not among them. Pure. */
 export function parseBystanders(output: string, nodes: NodeArgs[]): Bystander[] {
-  const [first = '', second = ''] = output.split(/^@table$/m);
-  const scan = parseScan(first);
-  const table = parseTable(second);
+  const scan = parseScan(output);
+  const table = parseTable(output);
   const sharing = belongingTo(scan);
   // The leader may launch a node again while its earlier process is still starting.
   const own = nodes.flatMap((node) =>
@@ -49,9 +48,9 @@ export function parseBystanders(output: string, nodes: NodeArgs[]): Bystander[] 
     ),
   );
   const family = [...own.flatMap((pid) => ancestorsOf(table, pid)), ...descendantsOf(table, own)];
-  const uses = [...second.matchAll(/^USES \/proc\/(\d+)\/(\w+)$/gm)];
+  const uses = [...output.matchAll(/^USES \/proc\/(\d+)\/(\w+)$/gm)];
   const usesOf = (pid: number) => uses.flatMap(([, id, what]) => (Number(id) === pid ? [what] : []));
-  const self = Number(fieldOf(second, 'SELF'));
+  const self = Number(fieldOf(output, 'SELF'));
   const ours = [...own, self, ...descendantsOf(table, [self]).map(({ pid }) => pid)];
   const servers = runningBinary(scan).map(({ pid }) => pid);
   return table.flatMap((row): Bystander[] => {

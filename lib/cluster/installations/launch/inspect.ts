@@ -1,8 +1,9 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ServerProcess, TICKS } from '@/lib/core/commands/processes';
 import type { HostContext } from '@/lib/runs/action';
+import { asCheck, withListing } from '../process/host-listing';
 import { parseUnits, unitsCommand } from '../process/systemd-scan';
-import { briefly, runCheck } from '../remote';
+import { querying, runCheck } from '../remote';
 import { canBeOwnUnit, type Launcher, type UnitFacts, type UnitRole, unitRole } from './launcher';
 import { linksCommand, parseLinks } from './links';
 import { type ParentShell, shellsAbove } from './parent-shells';
@@ -52,7 +53,8 @@ export interface Inspection extends HostView {
   pidFiles: string[];
 }
 
-const viewCommand = (node: NodeArgs) => `echo "SELF $(id -u)"\n${tableCommand()}\n${unitsCommand(node)}`;
+const readView = (ctx: HostContext, node: NodeArgs, label: string, more: string[] = []): Promise<string> =>
+  withListing(asCheck(ctx, label), [...more, `echo "SELF $(id -u)"\n${unitsCommand(node)}`], tableCommand());
 
 const parseView = (output: string, node: NodeArgs): HostView => ({
   root: fieldOf(output, 'SELF') === '0',
@@ -63,7 +65,7 @@ const parseView = (output: string, node: NodeArgs): HostView => ({
 
 /** Lists the processes and services of a node's host. */
 export async function viewHost(ctx: HostContext, node: NodeArgs): Promise<HostView> {
-  return parseView(await runCheck(ctx, viewCommand(node), 'list processes and services'), node);
+  return parseView(await readView(ctx, node, 'list processes and services'), node);
 }
 
 /** A unit can run a process outside its cgroup (`su -` opens a session), or keep retrying while a process started by hand holds the port. */
@@ -85,11 +87,9 @@ async function unitOf(ctx: HostContext, node: NodeArgs, view: HostView, pid: num
 
 async function readProcess(ctx: HostContext, node: NodeArgs, process: ServerProcess): Promise<Inspection> {
   const { pid } = process;
-  const output = await runCheck(
-    ctx,
-    `${settingsCommand(pid)}\n${linksCommand(pid)}\n${pidFilesCommand(node, pid)}\n${privateViewCommand(pid)}\n${viewCommand(node)}`,
-    `inspect ${node.alias}`,
-  );
+  const output = await readView(ctx, node, `inspect ${node.alias}`, [
+    `${settingsCommand(pid)}\n${linksCommand(pid)}\n${pidFilesCommand(node, pid)}\n${privateViewCommand(pid)}`,
+  ]);
   const view = parseView(output, node);
   const settings = parseSettings(output, Number(process.startedAt) / TICKS);
   const supervision = settings && (await supervisionOf(ctx, view.table, pid, settings));
@@ -146,7 +146,7 @@ export interface Login {
 /** Returns the user that Deck works as on a host, and that user's capabilities. */
 export async function loginOf(ctx: HostContext): Promise<Login> {
   const command = `echo "UID $(id -u)"; printf 'USER %s\\n' "$(id -un)"; cat /proc/self/limits; command -v prlimit >/dev/null && echo 'PRLIMIT 1'; env '-Sa=1 true' 2>/dev/null && echo 'SPLITS 1'; true`;
-  const { stdout } = await ctx.conn.exec(command, briefly(ctx, 'check the login'));
+  const { stdout } = await ctx.conn.exec(command, { ...querying(ctx, 'check the login'), newSession: true });
   return {
     user: fieldOf(stdout, 'USER') ?? '',
     uid: Number(fieldOf(stdout, 'UID')),

@@ -38,11 +38,11 @@ export const SYSTEMD_CGROUP = '^(0:|[0-9]+:name=systemd):/.';
 /** PF_FORKNOEXEC in the flags of /proc/PID/stat. */
 const FORKED = 0x40;
 
-/** Returns a command that lists all processes of a host. */
-export function tableCommand(): string {
+/** Returns a command that lists all processes of a host. `listing` must include `listProcesses`. */
+export function tableCommand(listing = listProcesses()): string {
   const fields = String.raw`([0-9]+) ([0-9]+) \S+ (\S+) \S+ ([0-9]+) (\S+ ){12}([0-9]+)`;
   return [
-    listProcesses(),
+    listing,
     String.raw`cat /proc/[0-9]*/stat 2>/dev/null | LC_ALL=C sed -nE 's/^([0-9]+) \((.*)\) [^Z] ${fields} .*/PROC \1 \3 \4 \5 \6 \8 \2/p'`,
     String.raw`find /proc/[0-9]*/exe -maxdepth 0 -printf 'EXE %h %l\n' 2>/dev/null`,
     `grep -HsE '${SYSTEMD_CGROUP}' /proc/[0-9]*/cgroup`,

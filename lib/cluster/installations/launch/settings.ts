@@ -70,14 +70,14 @@ export const fieldOf = (output: string, name: string): string | undefined =>
 /** Returns a command that prints the settings of a process. Its output contains secrets. */
 export function settingsCommand(pid: number): string {
   const proc = quote(`/proc/${pid}`);
-  const encoded = (name: string, command: string) => `echo "${name} $(${command} 2>/dev/null | base64 -w0)"`;
-  const output = (fd: number) => `{ [ -p ${proc}/fd/${fd} ] || readlink -n ${proc}/fd/${fd}; }`;
+  const field = (name: string, command: string) => `printf '${name} '; { ${command}; } 2>/dev/null; echo`;
+  const link = (name: string) => `[ -p ${proc}/${name} ] || readlink -n ${proc}/${name} | base64 -w0`;
   return [
-    encoded('ENVIRON', `cat ${proc}/environ`),
-    encoded('CMDLINE', `cat ${proc}/cmdline`),
-    encoded('CWD', `readlink -n ${proc}/cwd`),
-    encoded('STDOUT', output(1)),
-    encoded('STDERR', output(2)),
+    field('ENVIRON', `base64 -w0 ${proc}/environ`),
+    field('CMDLINE', `base64 -w0 ${proc}/cmdline`),
+    field('CWD', link('cwd')),
+    field('STDOUT', link('fd/1')),
+    field('STDERR', link('fd/2')),
     `grep -hE '^(Uid:|Gid:|Groups:|Umask:|Max |btime )' ${proc}/status ${proc}/limits /proc/stat 2>/dev/null`,
     schedulingCommand(pid),
     `stat -c 'USER %U' ${proc} 2>/dev/null`,

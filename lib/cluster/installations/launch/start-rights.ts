@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { quote } from '@/lib/core/commands/quote';
 import type { HostContext } from '@/lib/runs/action';
-import { briefly } from '../remote';
+import { querying } from '../remote';
 import type { Login } from './inspect';
 import { fieldOf, type Limits, limitsAbove, parseLimits } from './settings';
 
@@ -26,7 +26,11 @@ export async function startRights(
 ): Promise<StartRights> {
   if (!root || (!needsRoot && limitsAbove(limits, login.limits).length === 0))
     return { as: 'login', allowed: login.limits };
-  const { stdout } = await ctx.conn.exec(PROBE, { ...briefly(ctx, 'check resource limits'), root: true });
+  const { stdout } = await ctx.conn.exec(PROBE, {
+    ...querying(ctx, 'check resource limits'),
+    newSession: true,
+    root: true,
+  });
   if ((BigInt(`0x${fieldOf(stdout, 'CapEff:') ?? 0}`) >> CAP_SYS_RESOURCE) & 1n)
     return { as: 'root', allowed: {} };
   const [own = {}, init = {}] = stdout.split('@init').map(parseLimits);

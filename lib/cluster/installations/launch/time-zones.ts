@@ -13,7 +13,8 @@ export interface NodeZone {
 export function adoptZone(pid: number, inContainer: boolean, unread: string): string {
   const usual = inContainer ? `export TZ=:/proc/${pid}/root/etc/localtime` : 'unset TZ';
   const environ = `/proc/${pid}/environ`;
-  return `z=$(tr '\\0' '\\n' <${environ}) || ${unread}; z=$(printf '%s\\n' "$z" | grep -m1 '^TZ='); ${usual}; [ -z "$z" ] || export "$z"`;
+  const adopt = `_n='\n'; z=$_n$z; case $z in *"$_n"TZ=*) z=\${z#*"$_n"TZ=}; export TZ="\${z%%"$_n"*}";; esac`;
+  return `z=$(tr '\\0' '\\n' <${environ}) || ${unread}; ${usual}; ${adopt}`;
 }
 
 /** Returns a command that prints the UTC offset of a process. */

@@ -2,7 +2,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { HostContext } from '@/lib/runs/action';
-import { briefly } from '../remote';
+import { querying } from '../remote';
 import { about } from './finding-subject';
 import { type Identity, switchCommand } from './replay';
 
@@ -15,7 +15,7 @@ export async function switchFindings(
   if (!identity) return [];
   const command = `${switchCommand(identity)} true`;
   const { stdout } = await ctx.conn.exec(`${command} 2>&1 && echo SWITCHED; true`, {
-    ...briefly(ctx, 'try the user and groups'),
+    ...querying(ctx, 'try the user and groups'),
     root: true,
   });
   if (/^SWITCHED$/m.test(stdout)) return [];

@@ -40,11 +40,17 @@ function enough(role: NodeArgs['role'], marked: boolean, ageMs: number): boolean
   return marked || ageMs > (isLaunched({ role }) ? SETTLED_MS : LONG_MS);
 }
 
-/** Checks a node's process, port and start marker. */
-export async function inspectNode(ctx: HostContext, node: NodeArgs): Promise<NodeEvidence> {
+/** Checks a node's process, port and start marker. With `stateOnly`, it reads the log only if the state depends on it. */
+export async function inspectNode(
+  ctx: HostContext,
+  node: NodeArgs,
+  { stateOnly = false } = {},
+): Promise<NodeEvidence> {
   const process = await processOf(ctx, node);
   if (!process) return { state: 'gone' };
   if (!(await answers(node))) return { state: 'silent', process };
+  if (stateOnly && enough(node.role, false, process.ageMs))
+    return { state: 'proven', process, marked: false };
   const command = markerCommand(logOf(node), node.role, process.startedAt);
   const marked = isMarked(await runCheck(ctx, command, 'check for the start marker'));
   return enough(node.role, marked, process.ageMs)

@@ -27,9 +27,9 @@ export function parseListeners(output: string): Listener[] {
 export function ownersCommand(listeners: Listener[]): string {
   const names = listeners.map(({ inode }) => `-lname 'socket:\\[${Number(inode)}\\]'`).join(' -o ');
   return [
-    `find /proc/[0-9]*/fd -maxdepth 1 -type l \\( ${names} \\) 2>/dev/null | while read -r f; do`,
+    `find /proc/[0-9]*/fd -maxdepth 1 -type l \\( ${names} \\) -printf '%p %l\\n' 2>/dev/null | while read -r f l; do`,
     `  p=\${f#/proc/}; p=\${p%%/*}`,
-    '  printf "OWNER\\t%s\\t%s\\t%s\\n" "$p" "$(readlink "$f")" "$(tr "\\000\\n\\t" "   " <"/proc/$p/cmdline" 2>/dev/null | cut -c1-200)"',
+    '  printf "OWNER\\t%s\\t%s\\t%s\\n" "$p" "$l" "$(tr "\\000\\n\\t" "   " <"/proc/$p/cmdline" 2>/dev/null | cut -c1-200)"',
     'done; true',
   ].join('\n');
 }

@@ -1,15 +1,16 @@
 import type { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { type CheckContext, runCheck } from '../remote';
+import { asCheck, withListing } from './host-listing';
 import { readScan } from './identify';
 import { listenersCommand, ownersCommand, type PortOwner, parseListeners, parseOwners } from './port-scan';
 import {
   belongingTo,
   findNode,
   type ProcessScan,
+  pathsCommand,
   runningBinary,
   type ScannedProcess,
-  scanCommand,
 } from './process-scan';
 
 export interface RunningProcess extends ScannedProcess {
@@ -22,7 +23,8 @@ export const scanProcesses = async (
   ctx: CheckContext,
   at: InstalledAt,
   nodes: readonly NodeArgs[] = [],
-): Promise<ProcessScan> => readScan(ctx, await runCheck(ctx, scanCommand(at), 'list processes'), nodes);
+): Promise<ProcessScan> =>
+  readScan(ctx, await withListing(asCheck(ctx, 'list processes'), [pathsCommand(at)]), nodes);
 
 /** Returns the processes that run an installation's executable, including those of other clusters. */
 export const usersOfBinary = async (
