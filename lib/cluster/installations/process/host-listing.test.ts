@@ -19,7 +19,8 @@ test('a review lists a host’s processes once, whatever the installation or che
     },
   });
   const ctx = { ...base, conn };
-  const [one, other] = [nodeOf('a', 'agent', '/opt/one'), nodeOf('c', 'controller', '/opt/other')];
+  const one = nodeOf('a', 'agent', '/opt/one');
+  const other = nodeOf('c', 'controller', '/opt/other');
   await askingOnce(async () => {
     expect((await scanProcesses(ctx, one)).binary).toBe('/opt/one/server/dolphindb');
     expect((await scanProcesses(ctx, other)).binary).toBe('/opt/other/server/dolphindb');
