@@ -68,6 +68,7 @@ export const computedCalls: Record<string, Call[][]> = {
   // These pass on what their callers name.
   'lib/protocols/dolphindb/session.ts': [[]],
   'lib/protocols/dolphindb/lent-session.ts': [[]],
+  'lib/protocols/dolphindb/batches.ts': [[]],
   'lib/protocols/dolphindb/shared-calls.ts': [[]],
   'lib/cluster/compatibility/queries/watched-session.ts': [[]],
   // The reference omits the third argument of login, which DolphinDB's clients send with RSA.

@@ -17,6 +17,7 @@ import { coldAmong } from '@/lib/protocols/dolphindb/read-only-chunks';
 import { databaseChunks } from '@/lib/protocols/dolphindb/replicas';
 import { nodeTime } from '@/lib/protocols/dolphindb/scheduled-jobs';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { texts } from '@/lib/protocols/dolphindb/values';
 import { assemble, type Reported } from './assemble';
 import type { DatedDatabase } from './types';
@@ -98,7 +99,10 @@ export async function datedDatabase(
     held.map((tablet) => ({ ...tablet, node: node.alias })),
   );
   const failed = answers.flatMap(({ node, error }) => (error ? { node: node.alias, why: error.text } : []));
-  const definition = await ask(running, (session) => definitionOf(session, database, options));
+  // Only a shared session reads tables in batches.
+  const definition = await sharingSessions(() =>
+    ask(running, (session) => definitionOf(session, database, options)),
+  );
   return assemble({ database, ...atLeader, ...definition, tablets, missed: [...down, ...failed] });
 }
 

@@ -4,6 +4,7 @@ import { fullName, onNode, tablesNow } from '@/lib/cluster/installations/session
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { NoteContentsArgs } from '@/lib/cluster/rollout/node-change-args';
 import { toAppError } from '@/lib/core/errors';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { userList } from '@/lib/protocols/dolphindb/new-controllers';
 import { ownQuery } from '@/lib/protocols/dolphindb/own-queries';
 import { nodeTime, scheduledJobs } from '@/lib/protocols/dolphindb/scheduled-jobs';
@@ -25,27 +26,22 @@ export interface Contents extends DataState {
 }
 
 async function count(ctx: ActionContext, session: DdbSession): Promise<Contents['tables']> {
-  const tables: Contents['tables'] = [];
-  for (const table of await tablesNow(session, '')) {
-    const name = fullName(table);
+  const all = await tablesNow(session, '');
+  const counts = await readEach(session, all.slice(0, MAX_TABLES), async (each, { path, name }) => {
+    if (!each.open) return null;
     const script = ownQuery(
       'exec',
       'count(*)',
-      `loadTable(${JSON.stringify(table.path)}, ${JSON.stringify(table.name)})`,
+      `loadTable(${JSON.stringify(path)}, ${JSON.stringify(name)})`,
     );
-    const asked = session.open && tables.length < MAX_TABLES;
-    const rows = asked
-      ? await session.run(script, { timeoutMs: COUNT_MS }).then(
-          (value) => Number(scalar(value)),
-          (error: unknown) => {
-            ctx.log(`${name}: ${toAppError(error).code}`, 'err');
-            return null;
-          },
-        )
-      : null;
-    tables.push({ name, rows });
-  }
-  return tables;
+    return each.run(script, { timeoutMs: COUNT_MS }).then((value) => Number(scalar(value)), toAppError);
+  });
+  return all.map(fullName).map((name, at) => {
+    const rows = counts[at] ?? null;
+    if (rows === null || typeof rows === 'number') return { name, rows };
+    ctx.log(`${name}: ${rows.code}`, 'err');
+    return { name, rows: null };
+  });
 }
 
 /** Returns the tables from the first data node that responds. Throws the last node's error if none does. */

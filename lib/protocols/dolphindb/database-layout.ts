@@ -1,4 +1,5 @@
 // What a database consists of, read without any row limit.
+import { readEach } from './batches';
 import { pathOf } from './dfs-path';
 import { rowsOf, textOf, unexpectedResult, whole } from './listing';
 import { pagedRows } from './paged-rows';
@@ -87,18 +88,12 @@ export async function tableLayouts(
   options: CallOptions,
 ): Promise<TableLayout[]> {
   const listed = await session.call('listTables', [database], whole(options));
-  const tables: TableLayout[] = [];
-  for (const row of rowsOf(listed, 'listTables', ['tableName'])) {
+  return readEach(session, rowsOf(listed, 'listTables', ['tableName']), async (each, row) => {
     const name = textOf(row.tableName);
-    const { partitionedBy, partitionFunctions = [] } = await tableSchema(
-      session,
-      { database, name },
-      options,
-    );
+    const { partitionedBy, partitionFunctions = [] } = await tableSchema(each, { database, name }, options);
     const isDimension = partitionedBy.length === 0;
-    tables.push({ name, index: textOf(row.physicalIndex), isDimension, partitionFunctions });
-  }
-  return tables;
+    return { name, index: textOf(row.physicalIndex), isDimension, partitionFunctions };
+  });
 }
 
 /** One table's share of a replica. */

@@ -1,4 +1,5 @@
 import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { readEach } from './batches';
 import { SYSTEM_TABLES } from './capabilities';
 import { WRITE_PROBE } from './dfs-path';
 import { isDdbError } from './errors';
@@ -24,11 +25,15 @@ const orRefusal = (list: Promise<string[]>): Promise<string[] | Error> =>
   });
 
 async function tablesOf(session: DdbSession, databases: string[], options: CallOptions): Promise<string[]> {
-  const paths: string[] = [];
-  for (const database of databases.filter((path) => path !== WRITE_PROBE))
-    for (const { tableName } of records(await session.call('listTables', [database], { ...ALL, ...options })))
-      paths.push(`${database}/${tableName}`);
-  return paths;
+  const paths = await readEach(
+    session,
+    databases.filter((path) => path !== WRITE_PROBE),
+    async (each, database) =>
+      records(await each.call('listTables', [database], { ...ALL, ...options })).map(
+        ({ tableName }) => `${database}/${tableName}`,
+      ),
+  );
+  return paths.flat();
 }
 
 /**
@@ -63,7 +68,8 @@ async function treeOf(session: DdbSession, args: boolean[], options: CallOptions
   for (const path of tables) {
     const cut = path.lastIndexOf('/');
     const database = path.slice(0, cut);
-    tree.set(database, [...(tree.get(database) ?? []), path.slice(cut + 1)]);
+    if (!tree.has(database)) tree.set(database, []);
+    tree.get(database)?.push(path.slice(cut + 1));
   }
   tree.delete(WRITE_PROBE);
   return [...tree]

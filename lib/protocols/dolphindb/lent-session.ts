@@ -7,9 +7,11 @@ import type { Certificate } from './tls';
 import { connectionClosed } from './transport-errors';
 import type { DdbValue } from './value';
 
-/** One query, whose later lines each begin a clause, or one call. Any other script may leave a variable behind. */
+/** One query, whose later lines each begin a clause, one call, or a batch of those. Any other script may leave a variable behind. */
 const STATELESS =
-  /^(?:(?:select|exec) [^;\n]*(?:\n(?:from|where|group by|order by) [^;\n]*)*|\w+\([^;\n{]*\))$/;
+  /^(?:(?:select|exec) [^;\n]*(?:\n(?:from|where|group by|order by) [^;\n]*)*|\w*\([^;\n{]*\))$/;
+/** A paged query may leave this many behind, or a backup would open new sessions for every database. */
+const FEW_ROWS = 1000;
 
 /** One caller's turn with a shared session. Closing it gives the session back, unless the caller may have left something in it. */
 export class LentSession implements DdbSession {
@@ -51,13 +53,17 @@ export class LentSession implements DdbSession {
     );
   }
 
-  run(script: string, options?: RunOptions): Promise<DdbValue> {
+  async run(script: string, options?: RunOptions): Promise<DdbValue> {
+    const wasClean = this.isClean;
     // A new session with a busy node costs more than the rows that a paged query leaves behind.
     this.isClean &&= STATELESS.test(script) || (isFirstPage(script) && repliesLate(this.site));
-    return this.use(
+    const reply = await this.use(
       () => this.session.run(script, options),
       !isPaged(script) && isRepeatable(this.site, { script }, options),
     );
+    if (isFirstPage(script) && reply.form === 'table' && reply.total <= FEW_ROWS && this.pending === 0)
+      this.isClean = wasClean;
+    return reply;
   }
 
   async login(user: string, password: string, options?: CallOptions): Promise<void> {
@@ -84,21 +90,27 @@ export class LentSession implements DdbSession {
       return await work();
     } catch (error) {
       if (!mayRepeat || !this.isClean || this.session.open || !isWorthRetrying(error)) throw error;
-      await this.replace().catch(() => Promise.reject(error));
+      if (!(await this.renew())) throw error;
       return await work();
     } finally {
       this.pending--;
     }
   }
 
-  /** The timeout has closed the session, so the caller continues on a new one, as the same user. */
-  private async replace(): Promise<void> {
-    const { user, signedIn } = this.session;
-    const fresh = await this.reopen();
-    await closeOnError(fresh, async () => {
-      if (signedIn && this.user === user) await fresh.login(user, signedIn.password);
-      if (this.isClosed || this.session.open) throw connectionClosed(this.site);
-    });
-    this.session = fresh;
+  /** The caller continues as the same user. */
+  async renew(): Promise<boolean> {
+    const old = this.session;
+    try {
+      const fresh = await this.reopen();
+      await closeOnError(fresh, async () => {
+        if (old.signedIn && this.user === old.user) await fresh.login(old.user, old.signedIn.password);
+        if (this.isClosed || this.session !== old) throw connectionClosed(this.site);
+      });
+      this.session = fresh;
+    } catch {
+      return false;
+    }
+    old.close();
+    return true;
   }
 }

@@ -47,6 +47,8 @@ export interface DdbSession {
   run(script: string, options?: RunOptions): Promise<DdbValue>;
   /** Signs this session in; throws DDB-AUTH, DDB-CERTIFICATE or DDB-UNENCRYPTED and leaves the session usable as guest. */
   login(user: string, password: string, options?: CallOptions): Promise<void>;
+  /** Gives up the pending call, and continues on a new connection. Returns false, with no change, if there is none. */
+  renew?(): Promise<boolean>;
   /** Closes the connection. Pending calls reject with DDB-CLOSED. */
   close(): void;
 }

@@ -145,11 +145,16 @@ function valueCondition(column: string, type: string, value: string): string | u
 }
 
 /** Returns conditions that narrow a query to a partition that has rows on this data node. */
-async function onePartition(session: DdbSession, table: TableName, options: CallOptions): Promise<string[]> {
+async function onePartition(
+  session: DdbSession,
+  table: TableName,
+  options: CallOptions,
+  schema?: TableSchema,
+): Promise<string[]> {
   const path = pathOf(table.database);
   const script = `exec dfsPath from getTabletsMeta(${quoted(`${path}/%`)}, ${quoted(table.name)}, false, 1)`;
   const [example = ''] = texts(await session.run(script, options));
-  return conditionsFor(table, await tableSchema(session, table, options), example);
+  return conditionsFor(table, schema ?? (await tableSchema(session, table, options)), example);
 }
 
 /** Returns the directories in a partition's path, each with the condition that selects it, if there is one. */
@@ -204,9 +209,9 @@ export async function probeTable(
   narrow: boolean,
   options: CallOptions,
 ): Promise<void> {
-  const { columns } = await tableSchema(session, table, options);
-  const column = columns.find(({ name }) => PLAIN_NAME.test(name))?.name ?? '*';
-  const conditions = narrow ? await onePartition(session, table, options) : [];
+  const schema = await tableSchema(session, table, options);
+  const column = schema.columns.find(({ name }) => PLAIN_NAME.test(name))?.name ?? '*';
+  const conditions = narrow ? await onePartition(session, table, options, schema) : [];
   const where = conditions.length > 0 ? ` where ${conditions.join(', ')}` : '';
   await session
     .run(ownQuery('select', `top 1 ${column}`, `${loaded(table)}${where}`), options)

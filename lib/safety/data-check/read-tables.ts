@@ -1,5 +1,6 @@
 import { callAndReply } from '@/lib/core/cannot-tell';
 import { type AppError, isAppError } from '@/lib/core/errors';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { readPartitions } from '@/lib/protocols/dolphindb/changed-partitions';
 import { type DatabaseEntry, databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { budgetOn } from '@/lib/protocols/dolphindb/overdue';
@@ -68,26 +69,27 @@ export async function readTables(
   ]);
   const rank = (table: TableName): number => (tried.has(fullName(table)) ? 0 : 1);
   const tables = (await listTables(session, options)).sort((a, b) => rank(a) - rank(b));
-  const found: TableReads = { readable: [], errors: [], skipped: [], isWhole: true };
-  const until = performance.now() + budgetOn(session.site, forMs);
-  for (const [at, table] of tables.entries()) {
-    if (!all && at >= SAMPLE && performance.now() >= until) {
-      found.isWhole = false;
-      break;
-    }
+  const read = async (each: DdbSession, table: TableName): Promise<Partial<TableReads>> => {
     const subject = fullName(table);
     try {
-      await probeTable(session, table, isLarge, options);
-      if (forMs > 0 && !isLarge) await countRows(session, table, options);
-      if (all) await readPartitions(session, table, { paths: changed, isLarge }, options);
-      found.readable.push(subject);
+      await probeTable(each, table, isLarge, options);
+      if (forMs > 0 && !isLarge) await countRows(each, table, options);
+      if (all) await readPartitions(each, table, { paths: changed, isLarge }, options);
+      return { readable: [subject] };
     } catch (error) {
       // A name that cannot be quoted is refused before any request.
-      if (!isAppError(error)) found.skipped.push({ subject, code: 'NAME', seen: String(error) });
-      else if (!session.open || saysNothing(error)) found.skipped.push(failureOf(subject, error));
-      else found.errors.push(failureOf(subject, error));
+      if (!isAppError(error)) return { skipped: [{ subject, code: 'NAME', seen: String(error) }] };
+      return { [!each.open || saysNothing(error) ? 'skipped' : 'errors']: [failureOf(subject, error)] };
     }
-  }
+  };
+  const budget = { forMs: budgetOn(session.site, forMs), atLeast: all ? tables.length : SAMPLE };
+  const results = await readEach(session, tables, read, budget);
+  const found: TableReads = {
+    readable: results.flatMap(({ readable = [] }) => readable),
+    errors: results.flatMap(({ errors = [] }) => errors),
+    skipped: results.flatMap(({ skipped = [] }) => skipped),
+    isWhole: results.length === tables.length,
+  };
   if (found.errors.length === 0 || !session.open) return found;
   const undropped = new Set((await listTables(session, options)).map(fullName));
   return { ...found, errors: found.errors.filter(({ subject }) => undropped.has(subject)) };

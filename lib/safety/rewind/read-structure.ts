@@ -3,6 +3,7 @@ import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/old-tables';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sha256 } from '@/lib/core/sha256';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { chunksByVolume } from '@/lib/protocols/dolphindb/chunk-census';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { budgetOn } from '@/lib/protocols/dolphindb/overdue';
@@ -44,9 +45,12 @@ async function definitionsOf(
     { database: path },
     ...tables.map((table) => ({ database: path, table })),
   ]);
-  const describe = async ({ database, table }: Definition): Promise<Partial<Definition>> => {
-    if (table) return describeTable(session, { database, name: table }, options);
-    const levels = await partitionScheme(session, database, options);
+  const describe = async (
+    each: DdbSession,
+    { database, table }: Definition,
+  ): Promise<Partial<Definition>> => {
+    if (table) return describeTable(each, { database, name: table }, options);
+    const levels = await partitionScheme(each, database, options);
     // The order of a VALUE scheme is not documented.
     return {
       hash: digest(
@@ -54,17 +58,18 @@ async function definitionsOf(
       ),
     };
   };
-  const until = performance.now() + budgetOn(session.site, SCHEMAS_MS);
-  for (const [at, each] of all.entries()) {
-    if (!session.open || performance.now() > until) {
-      unknowns.note('schemas', `${all.length - at} of ${all.length} were not read in time`);
-      break;
-    }
-    const name = [each.database, each.table].filter(Boolean).join('/');
-    if (isQuotable(name)) Object.assign(each, await unknowns.attempt(name, describe(each)));
-    else unknowns.note(name, 'Deck cannot query this name');
-  }
-  return all;
+  const read = async (each: DdbSession, definition: Definition): Promise<Definition[]> => {
+    if (!each.open) return [];
+    const name = [definition.database, definition.table].filter(Boolean).join('/');
+    const found = isQuotable(name)
+      ? await unknowns.attempt(name, describe(each, definition))
+      : unknowns.note(name, 'Deck cannot query this name');
+    return [{ ...definition, ...found }];
+  };
+  const done = (await readEach(session, all, read, { forMs: budgetOn(session.site, SCHEMAS_MS) })).flat();
+  const left = all.slice(done.length);
+  if (left.length > 0) unknowns.note('schemas', `${left.length} of ${all.length} were not read in time`);
+  return [...done, ...left];
 }
 
 /** Asks the data nodes for their schemas and volumes. One chunk in `stride` is listed singly. */

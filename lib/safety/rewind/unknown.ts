@@ -9,7 +9,9 @@ export class Unknowns {
   constructor(private readonly ctx: Pick<ActionContext, 'signal'>) {}
 
   note(subject: string, detail: string): undefined {
-    this.reasons.push({ subject, detail });
+    // A read is repeated if its batch fails.
+    if (!this.reasons.some((each) => each.subject === subject && each.detail === detail))
+      this.reasons.push({ subject, detail });
     return undefined;
   }
 

@@ -1,4 +1,5 @@
 import 'server-only';
+import pMap from 'p-map';
 import { closeAfter } from '@/lib/core/async/closing';
 import { type CannotTell, callAndReply, waivableChecks } from '@/lib/core/cannot-tell';
 import { oneLine } from '@/lib/core/commands/quote';
@@ -6,8 +7,10 @@ import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
 import { mentionsError } from '@/lib/core/system-errors';
 import { counted } from '@/lib/core/text';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { ifUntold } from '@/lib/protocols/dolphindb/if-untold';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { backupList, batchCall, checkBackupCall, renewCall } from '@/lib/protocols/dolphindb/table-backups';
 import type { Action, ActionContext, Wait } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
@@ -35,27 +38,34 @@ export interface CheckedDatabase {
   newBytes: number;
 }
 
+/** With more, a batch of lists could be late, and still be reading the backup when they are repeated. */
+const FEW_CHUNKS = 10_000;
+
 const hasRows = (listing: Listing): boolean => Array.isArray(listing) && listing.some(({ rows }) => rows > 0);
 
-function listingOf(
+async function listingsOf(
   ctx: ActionContext,
   link: NodeLink,
   args: DatabaseArgs,
   final: Final,
-  name: string,
-): Promise<Listing> {
+): Promise<Listing[]> {
   const { database } = args;
   const dir = backupDirOf(stagingDir(args), database);
-  return link
-    .ask((session) => backupList(session, dir, { database, name }, { timeoutMs: 10 * MINUTE }))
-    .catch(ifUntold((untold) => untold))
-    .catch((error: unknown) => {
-      // Copying again would not help a server that cannot open or lock the directory.
-      if (!isDdbError(error, 'DDB-ERROR') || lacksAccess(error.text.en)) throw error;
-      // The server may have nothing to list. That is a fault only if the table has rows, which the comparison finds.
-      if (final.chunks.some(({ table }) => table === name)) ctx.log(error.text, 'err');
-      return [];
-    });
+  const list = (session: DdbSession, { name }: { name: string }): Promise<Listing> =>
+    backupList(session, dir, { database, name }, { timeoutMs: 10 * MINUTE })
+      .catch(ifUntold((untold) => untold))
+      .catch((error: unknown) => {
+        // Copying again would not help a server that cannot open or lock the directory.
+        if (!isDdbError(error, 'DDB-ERROR') || lacksAccess(error.text.en)) throw error;
+        // The server may have nothing to list. That is a fault only if the table has rows, which the comparison finds.
+        if (final.chunks.some(({ table }) => table === name)) ctx.log(error.text, 'err');
+        return [];
+      });
+  return link.ask((session) =>
+    final.chunks.length > FEW_CHUNKS
+      ? pMap(final.tables, (table) => list(session, table), { concurrency: 1 })
+      : readEach(session, final.tables, list),
+  );
 }
 
 async function stageAndVerify(
@@ -69,12 +79,11 @@ async function stageAndVerify(
   const dir = backupDirOf(stagingDir(args), path);
   const { newBytes, chunkBytes } = await stageFiles(ctx, args);
   const tables: ManifestDatabase['tables'] = [];
-  const listings = new Map<string, Listing>();
-  for (const { name } of final.tables) listings.set(name, await listingOf(ctx, link, args, final, name));
-  const canList = [...listings.values()].some(hasRows);
+  const listings = await listingsOf(ctx, link, args, final);
+  const canList = listings.some(hasRows);
   const proofs: TableProof[] = [];
-  for (const table of final.tables) {
-    const listing = listings.get(table.name) ?? [];
+  for (const [at, table] of final.tables.entries()) {
+    const listing = listings[at] ?? [];
     const isSuspect = !hasRows(listing) && final.chunks.some((chunk) => chunk.table === table.name);
     // Then the fault is in the backup, not in how the server lists it.
     const isBroken = isSuspect && (canList || (await hasEmptyMetadata(ctx, args, table.name)));

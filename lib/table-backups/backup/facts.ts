@@ -6,6 +6,7 @@ import type { Finding } from '@/lib/core/finding';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { ifUntold } from '@/lib/protocols/dolphindb/if-untold';
@@ -72,13 +73,16 @@ async function selected(session: DdbSession, { selection, clusterId }: Policy) {
   const tables: ServerFacts['tables'] = [];
   for (const entry of tree) {
     const names = selectedTables(selection, entry);
-    const own: ServerFacts['tables'] = [];
-    for (const name of names) {
-      const traits = await backupTraits(session, { database: entry.path, name }, options)
-        .catch(ifUntold(() => ({})))
-        .catch((error: unknown) => ({ error: rejection(error) }));
-      own.push({ path: `${entry.path}/${name}`, ...traits });
-    }
+    const own = await readEach(
+      session,
+      names,
+      async (each, name): Promise<ServerFacts['tables'][number]> => ({
+        path: `${entry.path}/${name}`,
+        ...(await backupTraits(each, { database: entry.path, name }, options)
+          .catch(ifUntold(() => ({})))
+          .catch((error: unknown) => ({ error: rejection(error) }))),
+      }),
+    );
     if (own.some(({ sharesChunks }) => sharesChunks)) unsupported.push(entry.path);
     else if (names.length > 0) {
       databases.push({ path: entry.path, names });
@@ -97,19 +101,15 @@ async function serverFacts(
   const found = await ifRunning(cluster.id, node, (session) => selected(session, policy));
   if (!found) return undefined;
   const nodes = dataHoldersOf(cluster);
-  const sizesOn = async (session: DdbSession) => {
-    const sizes: TableSize[][] = [];
-    for (const { path } of found.databases)
-      sizes.push(
-        await tableSizes(session, path, options)
-          .catch(ifUntold(() => []))
-          .catch((error: unknown) => {
-            rejection(error);
-            return [];
-          }),
-      );
-    return sizes;
-  };
+  const sizesOn = (session: DdbSession): Promise<TableSize[][]> =>
+    readEach(session, found.databases, (each, { path }) =>
+      tableSizes(each, path, options)
+        .catch(ifUntold(() => []))
+        .catch((error: unknown) => {
+          rejection(error);
+          return [];
+        }),
+    );
   const answers = await Promise.all(nodes.map((each) => ifRunning(cluster.id, each, sizesOn)));
   const down = nodes.filter((_, at) => !answers[at]).map(({ alias }) => alias);
   const copies = placementsOf(cluster.spec).reduce((sum, placement) => sum + placement.copies, 0);

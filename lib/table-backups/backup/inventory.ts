@@ -5,6 +5,7 @@ import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { ifUntold } from '@/lib/protocols/dolphindb/if-untold';
@@ -59,9 +60,8 @@ export function liveTables(
     const names = userDatabases(tree, database).flatMap((entry) =>
       selectedTables([{ database, tables }], entry),
     );
-    const shapes: TableShape[] = [];
-    for (const name of names) {
-      const shape = await tableSchema(session, { database, name }, options).then(
+    const shapes = await readEach(session, names, async (each, name): Promise<TableShape> => {
+      const shape = await tableSchema(each, { database, name }, options).then(
         ({ engine, columns, partitionedBy, sortColumns }) => ({
           engine,
           columns,
@@ -70,8 +70,8 @@ export function liveTables(
         }),
         ifUntold((untold) => ({ engine: '', columns: [], partitionedBy: [], sortColumns: [], untold })),
       );
-      shapes.push({ name, ...shape });
-    }
+      return { name, ...shape };
+    });
     return {
       tables: shapes,
       whole: names.length === tree[0]?.tables.length,

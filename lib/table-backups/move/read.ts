@@ -6,6 +6,7 @@ import { AppError, isAppError } from '@/lib/core/errors';
 import { isKeptTable } from '@/lib/core/restore-names';
 import { sha256 } from '@/lib/core/sha256';
 import { type AccountRight, serverAccounts, serverGroups } from '@/lib/protocols/dolphindb/accounts';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { chunkFilter, listedChunksOf, replicasOf } from '@/lib/protocols/dolphindb/table-chunks';
@@ -67,21 +68,19 @@ export async function tableVersions(session: DdbSession): Promise<TableVersion[]
 
 /** Reads the definition and row count of the `wanted` tables, or of all. */
 export async function tableEntries(session: DdbSession, wanted?: Set<string>): Promise<Entry[]> {
-  const found: Entry[] = [];
-  for (const table of await userTables(session)) {
-    if (wanted && !wanted.has(objectOf(table))) continue;
-    const schema = await tableSchema(session, table, READING).catch(unread);
-    found.push({
+  const tables = (await userTables(session)).filter((table) => wanted?.has(objectOf(table)) ?? true);
+  return readEach(session, tables, async (each, table) => {
+    const schema = await tableSchema(each, table, READING).catch(unread);
+    return {
       name: objectOf(table),
-      rows: await countRows(session, table, READING).catch(unread),
+      rows: await countRows(each, table, READING).catch(unread),
       traits: schema && [
         schema.engine,
         ...schema.columns.map(({ name, type }) => `${name} ${type}`),
         ...schema.partitionedBy.map(({ column, scheme }) => `${scheme}(${column})`),
       ],
-    });
-  }
-  return found;
+    };
+  });
 }
 
 /** Permissions follow a table that a restore renames and keeps, so those are no difference. */

@@ -6,10 +6,12 @@ import { isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { budgeted } from '@/lib/protocols/dolphindb/scan-budget';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { indexesByTable } from '@/lib/protocols/dolphindb/table-backups';
 import { json } from '@/lib/runs/store';
 import { ifRunning } from '@/lib/table-backups/backup/inventory';
@@ -65,24 +67,25 @@ export function withBackedUp(
 }
 
 async function listOn(session: DdbSession, policies: Policy[]): Promise<Omit<KnownDatabase, 'since'>[]> {
-  const databases: Omit<KnownDatabase, 'since'>[] = userDatabases(await treeWithoutSystemTables(session));
-  for (const database of databases) {
-    if (!policies.some(({ selection }) => selectedTables(selection, database).length > 0)) continue;
-    database.indexes = await indexesByTable(session, database.path, {}).catch((error: unknown) => {
+  return readEach(session, userDatabases(await treeWithoutSystemTables(session)), async (each, database) => {
+    if (!policies.some(({ selection }) => selectedTables(selection, database).length > 0)) return database;
+    const indexes = await indexesByTable(each, database.path, {}).catch((error: unknown) => {
       // One database that cannot be opened must not hide the others.
       if (!isDdbError(error, 'DDB-ERROR', 'DDB-NO-PRIVILEGE', 'DDB-UNKNOWN-FUNCTION')) throw error;
       return undefined;
     });
-  }
-  return databases;
+    return { ...database, indexes };
+  });
 }
 
 /** Lists the cluster's databases and stores the list. Returns false if no data node responds. Throws sign-in errors. */
 export async function refreshDatabases(clusterId: string): Promise<boolean> {
   const policies = await policiesOf(clusterId);
   for (const node of dataHoldersOf(await resolveCluster(clusterId))) {
-    const tree = await ifRunning(clusterId, node, (session) =>
-      budgeted(clusterId, 'backups', () => listOn(session, policies)),
+    const tree = await sharingSessions(() =>
+      ifRunning(clusterId, node, (session) =>
+        budgeted(clusterId, 'backups', () => listOn(session, policies)),
+      ),
     );
     if (!tree) continue;
     const checkedAt = new Date();

@@ -1,4 +1,5 @@
 // Only engines in use are rehearsed. A scratch table of a newer engine could rule out a rollback.
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import 'server-only';
 import type { Rehearsal } from '@/lib/cluster/compatibility/rehearsal';
 import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
@@ -13,17 +14,18 @@ const options = { timeoutMs: 60_000 };
 
 /** Returns the engines of the server's databases. One table that opens tells a database's engine. */
 export async function enginesInUse(session: DdbSession): Promise<string[]> {
-  const found = new Set<string>();
-  for (const { path: database, tables } of userDatabases(await treeWithoutSystemTables(session, options)))
+  const databases = userDatabases(await treeWithoutSystemTables(session, options));
+  const found = await readEach(session, databases, async (each, { path: database, tables }) => {
     for (const name of tables) {
       try {
-        found.add((await backupTraits(session, { database, name }, options)).engine);
-        break;
+        return (await backupTraits(each, { database, name }, options)).engine;
       } catch (error) {
         if (!isDdbError(error, 'DDB-ERROR', 'DDB-NO-PRIVILEGE', 'DDB-UNKNOWN-FUNCTION')) throw error;
       }
     }
-  return [...found];
+    return [];
+  });
+  return [...new Set(found.flat())];
 }
 
 /** Returns those of the engines that Deck can rehearse on this version. */

@@ -4,6 +4,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isStagingTable } from '@/lib/core/restore-names';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { accessEntries } from '@/lib/protocols/dolphindb/access-entries';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { budgetOn } from '@/lib/protocols/dolphindb/overdue';
@@ -66,14 +67,14 @@ function partOf({ manifest }: Source, { database, table, partitions }: RestoreIn
 
 /** A table that cannot be queried is a reason to restore it, so that must not fail the review. */
 async function countLive(session: DdbSession, targets: TableToRestore[]): Promise<void> {
-  const until = performance.now() + budgetOn(session.site, ASK_MS);
-  for (const target of targets.filter(({ exists }) => exists)) {
-    if (!session.open || performance.now() > until) return;
-    target.liveRows = await countRows(session, target.to, { timeoutMs: ASK_MS }).catch((error: unknown) => {
+  const live = targets.filter(({ exists }) => exists);
+  const count = (each: DdbSession, { to }: TableToRestore): Promise<number | undefined> =>
+    countRows(each, to, { timeoutMs: ASK_MS }).catch((error: unknown) => {
       if (!isDdbError(error)) throw error;
       return undefined;
     });
-  }
+  const counts = await readEach(session, live, count, { forMs: budgetOn(session.site, ASK_MS) });
+  for (const [at, target] of live.entries()) target.liveRows = counts[at];
 }
 
 async function readLive(

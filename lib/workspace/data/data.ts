@@ -12,11 +12,13 @@ import { singleton } from '@/lib/core/singleton';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { holdsData } from '@/lib/core/topology/roles';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { singleCopyTables } from '@/lib/protocols/dolphindb/chunks';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { withFixedLimits } from '@/lib/protocols/dolphindb/overdue';
 import { scansSlowly } from '@/lib/protocols/dolphindb/scans';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import {
   countRows,
   partitionRows,
@@ -129,25 +131,24 @@ export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<
       const { code, text } = toAppError(error);
       if (code !== 'DDB-TIMEOUT') for (const each of figures) each.problem ??= text;
     });
-  await onData(await dataNodes(clusterId), async (session) => {
-    for (const [i, table] of tables.entries()) {
-      const figures = found[i] as (typeof found)[number];
-      if (!session.open) break;
+  const ask = async (session: DdbSession, i: number, read: () => Promise<object>): Promise<void> => {
+    const figures = found[i] as (typeof found)[number];
+    if (session.open)
       await noting(
         [figures],
-        withFixedLimits(() => tableSchema(session, table, left())).then((schema) =>
-          Object.assign(figures, { schema }),
-        ),
+        read().then((more) => Object.assign(figures, more)),
       );
-      if (!session.open) break;
-      await noting(
-        [figures],
-        withFixedLimits(() => countRows(session, table, left())).then((rows) =>
-          Object.assign(figures, { rows }),
-        ),
-      );
-    }
-  });
+  };
+  const readFigures = async (session: DdbSession): Promise<void> => {
+    await readEach(session, [...tables.entries()], (each, [i, table]) =>
+      ask(each, i, async () => ({ schema: await tableSchema(each, table, left()) })),
+    );
+    // A count can be slow, and a late batch would lose those before it.
+    for (const [i, table] of tables.entries())
+      await ask(session, i, async () => ({ rows: await countRows(session, table, left()) }));
+  };
+  const asked = await dataNodes(clusterId);
+  await sharingSessions(() => onData(asked, (session) => withFixedLimits(() => readFigures(session))));
   await noting(
     found,
     onClusterLeader(clusterId, async (session) => {
