@@ -47,7 +47,8 @@ const removal = () => ({
 
 /** Returns the commands and file reads that reach the hosts during `work`, each with its host. The only user here is root. */
 async function questionsOf(work: () => Promise<unknown>): Promise<string[]> {
-  const [commands, files] = [vi.mocked(runCommand).mockClear(), vi.mocked(readRemote).mockClear()];
+  const commands = vi.mocked(runCommand).mockClear();
+  const files = vi.mocked(readRemote).mockClear();
   await work();
   return [
     ...commands.mock.calls.map(([link, command]) => `${link.address} ${command}`),
