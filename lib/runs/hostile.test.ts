@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import * as backup from '@/lib/cluster/backup-files/commands';
+import { measureCommand } from '@/lib/cluster/backup-files/measure';
 import { unitFile } from '@/lib/cluster/installations/process/systemd-unit';
 import * as directories from '@/lib/core/commands/directories';
 import * as files from '@/lib/core/commands/files';
@@ -49,7 +50,7 @@ test('untrusted names are always quoted in host commands and in a backup’s res
     list: backup.listEntries(part),
     listRest: backup.listAndCopyPart(rest, EVIL),
     beginnings: backup.hashBeginnings(EVIL, [{ path: EVIL }]),
-    bytes: backup.bytesOfPart(part),
+    bytes: measureCommand([part, rest]),
     move: backup.moveEntries(rest, EVIL),
     moveInto: backup.moveInto(EVIL, EVIL),
     free: backup.freeName(EVIL),

@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
-import { notUtf8OfPart, oddOfPart, unreadableOfPart } from './commands';
+import { localHost } from '@/lib/testing/local-host';
+import { measureCommand, measureParts } from './measure';
 
 /** Root can read everything. */
 const user = process.getuid() === 0 ? { uid: 65534, gid: 65534 } : {};
@@ -20,10 +21,10 @@ test.each([
     execFileSync('chmod', ['-R', 'u+rwx', path]);
     rmSync(path, { recursive: true });
   });
-  const command = unreadableOfPart({ path }).replace('! -readable', `${VANISH} ! -readable`);
+  const command = measureCommand([{ path }]).replace('! -readable', `${VANISH} ! -readable`);
   expect(command).toContain(VANISH);
   const output = execFileSync('/bin/sh', ['-c', `${arrange}; ${command}`], { cwd: path, ...user });
-  expect(String(output).trim().replace(path, '')).toBe(expected);
+  expect(/unreadable\t(.*)/.exec(String(output))?.[1] ?? '').toBe(expected);
 });
 
 test.each([
@@ -32,11 +33,11 @@ test.each([
   ['job.dos\\r', true, false],
   ['a\\tb', true, false],
   ['\\326\\320.csv', false, true],
-])('the name %s is odd: %s, is not UTF-8: %s', (name, isOdd, isNotUtf8) => {
+])('the name %s is odd: %s, is not UTF-8: %s', async (name, isOdd, isNotUtf8) => {
   const path = mkdtempSync(`${tmpdir()}/deck-part-`);
   onTestFinished(() => execFileSync('rm', ['-r', path]));
   const run = (command) => String(execFileSync('/bin/sh', ['-c', command], { cwd: path }));
   run(`mkdir db; touch "db/$(printf '${name}')"`);
-  expect(run(oddOfPart({ path })).startsWith(`${path}/db/`)).toBe(isOdd);
-  expect(run(notUtf8OfPart({ path })).startsWith(`${path}/db/`)).toBe(isNotUtf8);
+  const [{ odd = '', misnamed = '' }] = await measureParts({ conn: localHost() }, [{ path }]);
+  expect([odd, misnamed].map((each) => each.startsWith(`${path}/db/`))).toEqual([isOdd, isNotUtf8]);
 });

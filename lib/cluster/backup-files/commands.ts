@@ -1,4 +1,3 @@
-import { failingOnFindErrors } from '@/lib/core/commands/find-errors';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { isHidden, requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
@@ -138,42 +137,6 @@ export function parseBeginnings(text: string, files: readonly { path: string }[]
     if (path !== undefined && sha256) found.set(path, { bytes: Number(bytes), sha256 });
   }
   return found;
-}
-
-/** Returns a command that prints the size of a part's files in bytes, rounded to whole blocks. It reads only names and sizes. */
-export function bytesOfPart(part: Part): string {
-  const sum = `awk '{s+=int(($1+4095)/4096)*4096} END {printf "%.0f\\n", s}'`;
-  return failingOnFindErrors(
-    `( cd ${quote(part.path)} && ${chosen(part)} -type f -printf '%s\\n' ) | ${sum}`,
-  );
-}
-
-/** Returns the command that prints the first file or directory of a part that the user cannot read. */
-export function unreadableOfPart(part: Part): string {
-  const path = quote(part.path);
-  // A file that a running node has just renamed or deleted is not readable either.
-  const remains = quote(`[ -e "$0" ] && [ ! -r "$0" ] || ${isHidden('"$0"')}`);
-  const first = `${chosen(part)} ! -type l ! -readable -exec /bin/sh -c ${remains} {} \\; -printf '%P' -quit`;
-  const inside = `f=$(cd ${path} && ${first} 2>/dev/null); [ -z "$f" ] || printf '%s/%s\\n' ${path} "$f"`;
-  return `if [ -r ${path} ] && [ -x ${path} ]; then ${inside}; elif [ -e ${path} ] || ${isHidden(path)}; then printf '%s\\n' ${path}; fi`;
-}
-
-/**
- * Returns a command that prints the first entry of a part that `parseEntries` would reject. A node may remove its own
- * sockets and pipes when it stops, so those count only in the target of a link.
- */
-export function oddOfPart(part: Part & Pick<LinkedItem, 'linkOf'>): string {
-  const special = part.linkOf ? ' -o ! -type f ! -type d ! -type l' : '';
-  const first = `${chosen(part)} \\( -name ${quote('*[\\\\\t\n\r]*')}${special} \\) -printf '%P' -quit`;
-  return `f=$( { cd ${quote(part.path)} && ${first}; } 2>/dev/null); [ -z "$f" ] || printf '%s/%s\\n' ${quote(part.path)} "$f"`;
-}
-
-const MULTIBYTE = String.raw`[\302-\337][\200-\277]|[\340-\357][\200-\277][\200-\277]|[\360-\364][\200-\277][\200-\277][\200-\277]`;
-
-/** Returns a command that prints the first entry of a part whose name is not UTF-8. `parseEntries` garbles such names. */
-export function notUtf8OfPart(part: Part): string {
-  const first = String.raw`{ n = $0; gsub(/${MULTIBYTE}/, "", n) } n ~ /[\200-\377]/ { print; exit }`;
-  return `f=$( { cd ${quote(part.path)} && ${chosen(part)} -printf '%P\\n'; } 2>/dev/null | LC_ALL=C awk ${quote(first)}); [ -z "$f" ] || printf '%s/%s\\n' ${quote(part.path)} "$f"`;
 }
 
 /** Returns a command that prints the directory, or its nearest existing parent, if the user cannot write there. `path` is a shell word, and links in it are resolved. */

@@ -109,7 +109,7 @@ export function cannotRead(address: string, lines: string[]): AppError {
   });
 }
 
-/** The blocker for an entry that `oddOfPart` has printed. */
+/** The blocker for an entry that `measureParts` has found odd. */
 export const cannotCopy = (host: string, path: string): Finding => ({
   ...findingOf(oddFile(path)),
   host,

@@ -1,11 +1,13 @@
+import pMap from 'p-map';
 import { execWhole } from '@/lib/cluster/installations/remote';
-import { nearestExisting } from '@/lib/core/commands/directories';
+import { nearestExisting, REAL_PATH } from '@/lib/core/commands/directories';
 import { isHidden } from '@/lib/core/commands/hidden-path';
-import { quote } from '@/lib/core/commands/quote';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { errorEnding } from '@/lib/core/system-errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { chosen, type Part } from './commands';
+import { readEach } from './read-each';
 
 const LIST_MS = 120_000;
 
@@ -66,15 +68,21 @@ export interface LinksOfPart {
 /** Running nodes delete directories, and only root can read a file system's own. */
 const HARMLESS = new RegExp(`: ${errorEnding('missing')}|/lost[+]found.?: `);
 
-/** Lists the links of each part, in the order of the parts. A part that does not exist has none. */
-export async function listLinks(remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> {
-  const commands = parts.flatMap((part) => [
+const linksCommand = (part: Part): string =>
+  [
     `p=${quote(part.path)} t=; [ ! -L "$p" ] || t=$(readlink -- "$p")`,
-    `printf 'part\\t%s\\t%s\\n' "$(readlink -m -- "$p")" "$t"`,
+    `real "$p"; printf 'part\\t%s\\t%s\\n' "$r" "$t"`,
     `if ${isHidden('"$p/."')}; then printf 'unread\\t%s\\n' "$_why"; elif [ -d "$p" ]; then`,
-    `{ errors=$(cd "$p" && ${chosen(part)} -type l -exec sh -c ${quote(DESCRIBE)} sh {} + 2>&1 >&3); } 3>&1 ||`,
+    `{ errors=$(cd "$p" && exec ${chosen(part)} -type l -exec sh -c ${quote(DESCRIBE)} sh {} + 2>&1 >&3); } 3>&1 ||`,
     `printf '%s\\n' "\${errors:-find did not finish}" | sed 's/^/unread\\t/'; fi`,
-  ]);
+  ].join('\n');
+
+/** Lists the links of each part, in the order of the parts. A part that does not exist has none. */
+export const listLinks = (remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> =>
+  readEach(remote.conn, parts, linksCommand, (some) => readLinks(remote, some));
+
+async function readLinks(remote: Remote, parts: Part[]): Promise<LinksOfPart[]> {
+  const commands = [REAL_PATH, ...parts.map(linksCommand)];
   const found: LinksOfPart[] = [];
   for (const [word, path = '', target = '', real] of await rowsOf(remote, commands)) {
     if (word === 'part')
@@ -102,16 +110,23 @@ export async function listAllLinks(remote: Remote, parts: readonly Part[]): Prom
   });
 }
 
-/** Returns the paths with every link resolved. They need not exist. */
-export async function realPaths(remote: Remote, paths: readonly string[]): Promise<string[]> {
-  if (paths.length === 0) return [];
-  const commands = [
-    `set -- ${paths.map(quote).join(' ')}`,
-    `if all=$(readlink -m -- "$@"); then printf '%s\\n' "$all"`,
-    `else for p; do readlink -m -- "$p" || printf '%s\\n' "$p"; done; fi`,
-  ];
-  return (await rowsOf(remote, commands)).map((row) => row.join('\t'));
+async function resolve(remote: Remote, paths: string[]): Promise<string[]> {
+  const command = shell`all=$(readlink -m -- ${paths}) && printf '%s\\n' "$all"`;
+  const lines = (await rowsOf(remote, [command])).map((row) => row.join('\t'));
+  if (lines.length === paths.length) return lines;
+  // A path has failed, or has a line break.
+  if (paths.length === 1) return lines.length > 0 ? [lines.join('\n')] : paths;
+  return (await pMap(paths, (path) => resolve(remote, [path]), { concurrency: 1 })).flat();
 }
+
+/** Returns the paths with every link resolved. They need not exist. */
+export const realPaths = (remote: Remote, paths: readonly string[]): Promise<string[]> =>
+  readEach(
+    remote.conn,
+    paths,
+    (path) => `real ${path}`,
+    (some) => resolve(remote, some),
+  );
 
 /** Returns the path that a link names. It is not normalized, because `..` after a link is not the parent. */
 export const namedBy = (link: string, target: string): string =>

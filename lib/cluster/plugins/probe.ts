@@ -1,5 +1,6 @@
 import { execWhole, linesOf } from '@/lib/cluster/installations/remote';
 import { FILE_SYSTEM_PATTERN } from '@/lib/core/commands/contents';
+import { REAL_PATH } from '@/lib/core/commands/directories';
 import { quoteAll } from '@/lib/core/commands/quote';
 import { decodeText } from '@/lib/core/encoding/decode';
 import { AppError } from '@/lib/core/errors';
@@ -24,7 +25,9 @@ export const closedPath = (host: string, path: string): AppError =>
   });
 
 async function rowsOf(conn: HostConnection, command: string): Promise<string[][]> {
-  return linesOf((await execWhole(conn, command, READING)).stdout).map((line) => line.split('\t'));
+  return linesOf((await execWhole(conn, `${REAL_PATH}\n${command}`, READING)).stdout).map((line) =>
+    line.split('\t'),
+  );
 }
 
 /** Finds out what is at these paths, and returns a function to look one up. */
@@ -34,7 +37,7 @@ export async function probePaths(conn: HostConnection, paths: string[]): Promise
 a=$p; while [ -n "$a" ] && [ ! -e "$a" ]; do a=\${a%/*}; done
 if [ -d "$a" ] && [ ! -x "$a" ]; then t=closed; elif [ ! -e "$p" ]; then t=none; elif [ ! -r "$p" ]; then t=closed
 elif [ -d "$p" ]; then t=directory; else t=file; fi
-printf '%s\\t%s\\t%s\\n' "$p" $t "$(readlink -m -- "$p")"; done`;
+real "$p"; printf '%s\\t%s\\t%s\\n' "$p" $t "$r"; done`;
   const rows = all.length > 0 ? await rowsOf(conn, command) : [];
   const found = new Map(rows.map(([path, type, real]) => [path, { type, real: real || path } as Probed]));
   return (path) => found.get(path) ?? { type: 'closed', real: path };
@@ -60,7 +63,7 @@ case \${d##*/} in (${FILE_SYSTEM_PATTERN}) continue;; esac; [ -d "$d" ] || conti
 t=own; for o in "$d/dolphindb" "$d"/*/[Pp]lugin*.txt; do [ ! -f "$o" ] || t=loose; done
 for f in "$d"/[Pp]lugin*.txt; do [ -f "$f" ] || continue
 [ -r "$f" ] || { printf 'closed\\t%s\\n' "$f"; continue; }
-printf '%s\\t%s\\t%s\\t%s\\n' $t "$d" "$(readlink -m -- "$d")" "$(grep -a -m1 '^[^#]*,' "$f")"; done; done`;
+real "$d"; printf '%s\\t%s\\t%s\\t%s\\n' $t "$d" "$r" "$(grep -a -m1 '^[^#]*,' "$f")"; done; done`;
   const all = (await rowsOf(conn, command)).flatMap(([type, dir = '', real = '', ...line]) => {
     if (type === 'closed') throw closedPath(conn.address, dir);
     const description = parseDescription(line.join(' '));

@@ -105,5 +105,10 @@ export function parseDirectories(text: string): DirectoryState[] {
 export const nearestExisting = (word: string, kind: 'entry' | 'directory' = 'entry'): string =>
   `d=${word}; while [ ! ${kind === 'directory' ? '-d' : '-e'} "$d" ]; do d=$(dirname "$d"); done`;
 
+/** Defines `real PATH`, which sets `r` to the path with every link resolved. A plain path without links costs no process. */
+export const REAL_PATH = `real() { r=$1 _p=$1
+case $1/ in (*/./* | */../* | *//* | [!/]*) ;; (*) while [ -n "$_p" ] && [ ! -L "$_p" ]; do _p=\${_p%/*}; done ;; esac
+[ -z "$_p" ] || r=$(readlink -m -- "$1"); }`;
+
 /** Most systems delete the files in these directories, at boot or by age. */
 export const isTemporary = (path: string): boolean => /^(\/var)?\/tmp(\/|$)/.test(path);

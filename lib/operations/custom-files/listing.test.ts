@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { bytesOfPart } from '@/lib/cluster/backup-files/commands';
+import { measureParts } from '@/lib/cluster/backup-files/measure';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { restrictedHost, whileClosed } from '@/lib/testing/restricted-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
@@ -14,7 +14,7 @@ test('a disk error fails a listing or a measurement with its reason', async () =
   const path = dirForTest('deck-listing-');
   const conn = restrictedHost({ find: `echo "find: './a': Input/output error" >&2; exit 1` });
   await expect(list(conn, path)).rejects.toThrow('Input/output error');
-  await expect(conn.exec(bytesOfPart({ path }), { timeoutMs })).rejects.toThrow('Input/output error');
+  await expect(measureParts({ conn }, [{ path }])).rejects.toThrow('Input/output error');
 });
 
 test('links into a closed directory are listed as unreadable, and loops do no harm', async () => {

@@ -1,8 +1,8 @@
 import { dirname } from 'node:path/posix';
 import type { RestoreBackupArgs, TakeBackupArgs } from '@/lib/cluster/backup-files/args';
-import { bytesOfPart, oddOfPart, unreadableOfPart } from '@/lib/cluster/backup-files/commands';
 import { cannotCopy, cannotRead } from '@/lib/cluster/backup-files/errors';
-import { CHECK_MS, hostOf, linesOf } from '@/lib/cluster/installations/remote';
+import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
+import { hostOf } from '@/lib/cluster/installations/remote';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -58,17 +58,8 @@ export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArg
   const limited = await limitBackup(remote, args.dir, args.items);
   const usable = await withUsableKeys(remote, limited);
   const { items, skipped, closed } = await followLinks(remote, { ...args, items: usable.items });
-  const print = async (commands: string[]): Promise<string[]> => {
-    const options = {
-      timeoutMs: 3 * CHECK_MS,
-      untilStalled: true,
-      signal: ctx.signal,
-      readOnly: true,
-      label: 'measure the backup size',
-    };
-    return linesOf((await conn.exec(commands.join('\n'), options)).stdout);
-  };
-  const bytes = (await print(items.map(bytesOfPart))).reduce((sum, line) => sum + Number(line), 0);
+  const measures = await measureParts(remote, items);
+  const bytes = totalBytes(measures);
   const found = await unmetNeeds(conn, [{ space: [{ dir: dirname(args.place), bytes }] }], ctx.signal);
   const host = conn.address;
   found.push(...usable.findings);
@@ -76,9 +67,9 @@ export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArg
   if (missing) found.push({ ...findingOf(missing), host });
   if (limited.some(({ owned }) => owned)) found.push(packageOnly(host));
   if (skipped.length > 0) found.push(skippedLinks(host, skipped));
-  const [odd] = await print(items.map(oddOfPart));
+  const odd = measures.find((each) => each.odd)?.odd;
   if (odd) found.push(cannotCopy(host, odd));
-  const unreadable = [...closed, ...(await print(items.map(unreadableOfPart)))];
+  const unreadable = [...closed, ...measures.flatMap((each) => each.unreadable ?? [])];
   if (unreadable.length === 0) return found;
   return [...found, { ...findingOf(cannotRead(host, unreadable)), host }];
 }

@@ -2,8 +2,10 @@
 import { chosen, type Part } from '@/lib/cluster/backup-files/commands';
 import type { LocatedKind } from '@/lib/cluster/backup-files/kinds';
 import { type Remote, rowsOf } from '@/lib/cluster/backup-files/list-links';
+import { readEach } from '@/lib/cluster/backup-files/read-each';
 import { type Settings, volumesOf } from '@/lib/cluster/backup-files/server-items';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { REAL_PATH } from '@/lib/core/commands/directories';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { errorEnding } from '@/lib/core/system-errors';
 
@@ -20,11 +22,13 @@ export async function look<P extends Part>(remote: Remote, parts: P[], test = ''
   const probe = (part: Part): string =>
     [
       `p=${quote(part.path)}; e=; r=; s=; if [ -d "$p" ]; then e=y`,
-      `[ -z "$( { cd "$p" && ${chosen(part)} ! -type d ${test} -print -quit || echo closed; } 2>/dev/null)" ] || r=$(readlink -m -- "$p")`,
-      `s=$(find "$p/" -mindepth 1 -maxdepth 1 -type d -printf y -quit 2>/dev/null); fi`,
+      `{ f=$(cd "$p" && exec ${chosen(part)} ! -type d ${test} -print -quit); } 2>/dev/null && [ -z "$f" ] || real "$p"`,
+      'for f in "$p"/* "$p"/.[!.]* "$p"/..?*; do [ -L "$f" ] || [ ! -d "$f" ] || { s=y; break; }; done; fi',
       `printf 'part\\t%s\\t%s\\t%s\\n' "$e" "$s" "$r"`,
     ].join('\n');
-  const rows = await rowsOf(remote, parts.map(probe), 'search for the metadata');
+  const rows = await readEach(remote.conn, parts, probe, (some) =>
+    rowsOf(remote, [REAL_PATH, ...some.map(probe)], 'search for the metadata'),
+  );
   return parts.map((part, at) => {
     const [, exists, below, filled = ''] = rows[at] ?? [];
     return { part, exists: Boolean(exists), filled, hasSubdirectories: Boolean(below) };

@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TakeBackupArgs } from '@/lib/cluster/backup-files/args';
-import { oddOfPart } from '@/lib/cluster/backup-files/commands';
 import { compareWithBackup, entriesNow } from '@/lib/cluster/backup-files/files';
 import { listAllLinks } from '@/lib/cluster/backup-files/list-links';
 import type { BackupItem, BackupManifest } from '@/lib/cluster/backup-files/manifest';
+import { measureParts } from '@/lib/cluster/backup-files/measure';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { KEY_FILES } from './items';
@@ -224,7 +224,7 @@ test.each(['a\\b', 'a\tb', 'a\nb', 'a b', '行情[1]*', 'tn'])(
       () => false,
       () => true,
     );
-    const found = execFileSync('sh', ['-c', oddOfPart(part)], { encoding: 'utf8' });
-    expect([isRejected, found]).toEqual(/^a[^ ]/.test(name) ? [true, `${at('part', name)}\n`] : [false, '']);
+    const [{ odd }] = await measureParts(localContext(), [part]);
+    expect([isRejected, odd]).toEqual(/^a[^ ]/.test(name) ? [true, at('part', name)] : [false, undefined]);
   },
 );

@@ -1,5 +1,5 @@
-import { notUtf8OfPart, oddOfPart, type Part, unreadableOfPart } from '@/lib/cluster/backup-files/commands';
 import { cannotCopy, cannotRead } from '@/lib/cluster/backup-files/errors';
+import type { Measure } from '@/lib/cluster/backup-files/measure';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -17,16 +17,9 @@ const notUtf8 = (alias: string, host: string, path: string): Finding =>
     },
   });
 
-/** Finds the files that would fail a move's copy once the cluster has stopped. `print` runs a command on the old host. */
-export async function fileFindings(
-  alias: string,
-  host: string,
-  parts: Part[],
-  print: (command: string) => Promise<string[]>,
-): Promise<Finding[]> {
-  const [odd] = await print(parts.map(oddOfPart).join('\n'));
-  const [misnamed] = await print(parts.map(notUtf8OfPart).join('\n'));
-  const [unreadable] = await print(parts.map(unreadableOfPart).join('\n'));
+/** Returns a blocker for each kind of file that would fail a move's copy once the cluster has stopped. */
+export function fileFindings(alias: string, host: string, measures: Measure[]): Finding[] {
+  const { odd, misnamed, unreadable }: Partial<Measure> = Object.assign({}, ...measures.toReversed());
   return [
     ...(odd ? [{ ...cannotCopy(host, odd), alias }] : []),
     ...(misnamed ? [notUtf8(alias, host, misnamed)] : []),

@@ -1,6 +1,6 @@
 import 'server-only';
 import { posix } from 'node:path';
-import { bytesOfPart } from '@/lib/cluster/backup-files/commands';
+import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { canBeOwn, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
@@ -213,19 +213,19 @@ async function weighOne(asked: Move): Promise<Weighed> {
   };
   const { move, deep, findings } = await locate(asked);
   const handed = handedOf(move);
-  const sizes = (await on(from.hostId, handed.map(bytesOfPart).join('\n'))).map(Number);
-  const files = await fileFindings(alias, from.address, handed, (command) => on(from.hostId, command));
+  const measures = await withHost(from.hostId, (conn) => measureParts({ conn }, handed));
+  const files = fileFindings(alias, from.address, measures);
   const rooms = (await on(to.hostId, handed.map(roomFor).join('\n'))).map((line) => line.split('\t'));
   const closed = handed.flatMap((each, at) => {
     const [, , may = '', user = ''] = rooms[at] ?? [];
     return may.startsWith('closed ') ? [closedDirectory(move, each, user, may.slice(7))] : [];
   });
   return {
-    move: { ...move, bytes: sizes.reduce((sum, size) => sum + size, 0) },
+    move: { ...move, bytes: totalBytes(measures) },
     disks: rooms.map(([kilobytes, disk = ''], at) => ({
       host: to.address,
       disk,
-      need: sizes[at] ?? 0,
+      need: measures[at]?.bytes ?? 0,
       free: parseFreeBytesOrZero(kilobytes),
     })),
     findings: [

@@ -9,7 +9,7 @@ import { hostScope } from './logins';
 import { Stop } from './stop';
 import type { ExecOptions, HostConnection, SshTarget } from './types';
 
-type Reads = Pick<HostConnection, 'address' | 'exec' | 'readFile'>;
+type Reads = Pick<HostConnection, 'address' | 'asker' | 'exec' | 'readFile'>;
 type Limits = Pick<ExecOptions, 'timeoutMs' | 'signal' | 'untilStalled' | 'root'> & { label: string };
 type Line = Parameters<NonNullable<ExecOptions['onLine']>>;
 
@@ -78,6 +78,7 @@ export function sharingAnswers(conn: Reads, target: SshTarget): Reads {
 
   return {
     address,
+    asker: JSON.stringify([routeOf(target), username, workAs]),
     async exec(command, options) {
       const { readOnly, stdin, into, terminal, partial, onLine, check = true, keepEnvironment } = options;
       if (!currentAnswers() || !readOnly || stdin || into || terminal || partial)

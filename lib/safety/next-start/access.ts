@@ -62,9 +62,10 @@ function foreignTests({ node, written }: FileCheck): string[] {
 function asUser(user: string, tests: string[], { root, login }: InstallationScan): string[] | undefined {
   if (user === login) return tests;
   if (!root) return undefined;
-  // Unlike su, chroot changes the user without opening a login session.
+  // Unlike su, chroot changes the user without opening a login session. `id` lists the primary group first.
   return [
-    shell`u=${user}; { why=$(licence=$licence chroot --userspec="$(id -u "$u"):$(id -g "$u")" --groups="$(id -G "$u" | tr ' ' ,)" / sh -c ${[SAY, ...tests].join('\n')} 2>&1 >&3); } 3>&1 || gap "$u: $why"`,
+    shell`u=${user} all=; for g in $(id -G "$u"); do all=\${all:+$all,}$g; done`,
+    shell`{ why=$(licence=$licence chroot --userspec="$(id -u "$u"):\${all%%,*}" --groups="$all" / sh -c ${[SAY, ...tests].join('\n')} 2>&1 >&3); } 3>&1 || gap "$u: $why"`,
   ];
 }
 

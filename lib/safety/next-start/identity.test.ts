@@ -15,7 +15,10 @@ function disk({ born = '0', device = '2064', generation = '', uuid = '' }, files
     [VOLUME],
     [
       ['DIR', '262272', born, device, '/data/CHUNKS'],
-      ['MARKS', generation && `${generation} ------ .`, `8:1 covered,${mount} ${uuid},`, '/data/CHUNKS'],
+      ['MOUNT', '8:1 covered'],
+      ['MOUNT', `${mount} ${uuid}`],
+      ['MARK', '99 ------ /other /data/CHUNKS/.'],
+      ['MARK', generation && `${generation} ------ /data/CHUNKS/.`],
       ...files.map((name) => ['E0', '10', '1700000500', name]),
     ],
   );
@@ -103,8 +106,8 @@ test('a stored id with whole seconds tells a copy from the original', () => {
 });
 
 test.each([
-  ['echo "18446744073709551615 ---- ."', 2 ** 32 - 1],
-  ['echo "   17 ---- ."', 17],
+  ['echo "18446744073709551615 ---- $2"', 2 ** 32 - 1],
+  ['echo "   17 ---- $2"', 17],
   ['echo "lsattr: Inappropriate ioctl for device" >&2', undefined],
 ])('the generation is read from: %s', (answer, generation) => {
   const dirs = [{ ...VOLUME, path: `${dirForTest('deck-data-')}/it's 新` }];
@@ -113,4 +116,23 @@ test.each([
   const rows = output.split('\n').map((line) => line.split('\t'));
   expect(parseListing(dirs, rows)(dirs[0]).marks.generation).toBe(generation);
   expect(output).not.toContain('UNREAD');
+});
+
+test('directories of one device share one look at its mount, and keep their own generations', () => {
+  const root = dirForTest('deck-data-');
+  const dirs = ['a', 'absent', 'b c'].map((name) => ({ ...VOLUME, path: `${root}/${name}` }));
+  const command = `mkdir -p a/CHUNKS 'b c/CHUNKS'
+findmnt() { echo "$(stat -c %Hd:%Ld .) uuid-1"; }
+lsattr() { shift; for d; do echo "$((n += 1))   ---- $d"; done; }\n${listingCommand(dirs)}`;
+  const output = execFileSync('sh', ['-c', command], { cwd: root, encoding: 'utf8' });
+  const list = parseListing(
+    dirs,
+    output.split('\n').map((line) => line.split('\t')),
+  );
+  expect(dirs.map((dir) => list(dir)?.marks)).toMatchObject([
+    { generation: 1, uuid: 'uuid-1' },
+    undefined,
+    { generation: 2, uuid: 'uuid-1' },
+  ]);
+  expect(output.match(/^MOUNT/gm)).toHaveLength(1);
 });

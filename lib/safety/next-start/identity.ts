@@ -4,12 +4,19 @@
 import type { Contents, Marks } from '@/lib/cluster/records/node-data';
 import { shell } from '@/lib/core/commands/quote';
 
+/** One `findmnt` answers for all directories of a device, unless it was asked about a path in a container, which it misreads. */
+const MARKS = `set --; seen=; tab='\t'
+while IFS= read -r row; do printf '%s\\n' "$row"
+  row=\${row#*"$tab"*"$tab"*"$tab"}; device=\${row%%"$tab"*} d=\${row#*"$tab"}; set -- "$@" "$d/."
+  case "$seen " in (*" $device "*) continue ;; esac
+  case $d in (/proc/*) ;; (*) seen="$seen $device" ;; esac
+  findmnt -rno MAJ:MIN,UUID -T "$d" | sed 's/^/MOUNT\\t/'
+done
+[ $# = 0 ] || lsattr -vd "$@" | sed 's/^/MARK\\t/'`;
+
 /** Returns a command that prints what the host can tell about these directories. Only `stat` has to work. */
 export const identityCommand = (paths: string[]): string =>
-  [
-    shell`stat -L --printf 'DIR\\t%i\\t%.9W\\t%d\\t%n\\n' -- ${paths}`,
-    shell`for d in ${paths}; do (cd "$d" && printf 'MARKS\\t%s\\t%s\\t%s\\n' "$(lsattr -vd .)" "$(findmnt -rno MAJ:MIN,UUID -T "$d" | tr '\\n' ,)" "$d"); done 2>/dev/null`,
-  ].join('\n');
+  `${shell`stat -L --printf 'DIR\\t%i\\t%.9W\\t%d\\t%n\\n' -- ${paths}`} | {\n${MARKS}\n} 2>/dev/null`;
 
 /** Returns a device number as `major:minor`. */
 function deviceName(device: string): string {
@@ -21,14 +28,14 @@ function deviceName(device: string): string {
 export function parseIdentity(path: string, rows: string[][]): Pick<Contents, 'id' | 'marks'> | undefined {
   const [, inode, time = '', device = ''] = rows.find((row) => row[0] === 'DIR' && row[4] === path) ?? [];
   if (!inode) return undefined;
-  const [, attributes = '', mounts = ''] = rows.find((row) => row[0] === 'MARKS' && row[3] === path) ?? [];
+  const rowsOf = (kind: string): string[] => rows.flatMap(([tag, text = '']) => (tag === kind ? text : []));
+  const attributes = rowsOf('MARK').find((text) => text.replace(/^\s*\d+ +\S+ /, '') === `${path}/.`) ?? '';
   const born = Number.parseInt(time, 10) > 0 ? time : undefined;
   // Some versions of lsattr extend the sign. The root of a file system has generation 0.
   const generation = Number(BigInt.asUintN(32, BigInt(/^\s*(\d+) /.exec(attributes)?.[1] ?? 0)));
-  // findmnt also lists covered mounts, and misreads a path in a container.
+  // findmnt also lists covered mounts.
   const [, uuid] =
-    mounts
-      .split(',')
+    rowsOf('MOUNT')
       .map((mount) => mount.split(' '))
       .find(([name]) => name === deviceName(device)) ?? [];
   return {

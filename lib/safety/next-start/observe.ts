@@ -1,5 +1,6 @@
 // Keeps the record of where a node's data is. It only reads on the host.
 import 'server-only';
+import { readEach } from '@/lib/cluster/backup-files/read-each';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -13,6 +14,7 @@ import { type Candidates, directoriesOf, isColdVolume } from '@/lib/cluster/stor
 import { moveLinks } from '@/lib/cluster/storage/open-moves';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ChunkVolumes } from '@/lib/protocols/dolphindb/volumes';
+import type { HostContext } from '@/lib/runs/action';
 import { askVolumes, distinctVolumes, withAddedVolumes } from './added-volumes';
 import { containerOf, placed } from './containers/state';
 import {
@@ -79,6 +81,19 @@ async function confirmed(
   return withStates(listed, view);
 }
 
+/** Runs the commands as one. A review lists a node's directories once, although its checks add different tests. */
+async function rowsFor(remote: HostContext, commands: string[], alias: string): Promise<string[][]> {
+  const outputs = await readEach(remote.conn, commands.filter(Boolean), String, async (some) => {
+    // No file's name holds two slashes in a row.
+    const command = `{\n${some.join("\nprintf '\\n//NEXT\\n'\n")}\ntrue\n} 2>/dev/null`;
+    return (await runCheck(remote, command, `check the files of ${alias}`)).split('\n//NEXT\n');
+  });
+  return outputs
+    .join('\n')
+    .split('\n')
+    .map((line) => line.split('\t'));
+}
+
 /**
  * Updates a node's record. The same command lists further directories and runs further tests. With `if-due`, the node
  * is asked for its chunks' paths only once after its start, and while it has former paths.
@@ -107,11 +122,7 @@ export async function observe(
   const reported = (sample?.paths ?? []).map((path) => directoryAt({ parameter: 'volumes', path }));
   const old = place([former.map(directoryAt), reported]);
   const all = [...used.flat(), ...further, ...old.flat(), ...(stored?.directories ?? [])];
-  const command = `{\n${listingCommand(all)}\n${tests}\ntrue\n} 2>/dev/null`;
-  const remote = await hostOf(sources.ctx, hostId);
-  const output =
-    all.length > 0 || tests ? await runCheck(remote, command, `check the files of ${alias}`) : '';
-  const rows = output.split('\n').map((line) => line.split('\t'));
+  const rows = await rowsFor(await hostOf(sources.ctx, hostId), [listingCommand(all), tests], alias);
   const list = parseListing(all, rows);
   const readable: Listing = (dir) => (errorsAbout(dir, rows).length > 0 ? undefined : list(dir));
   const isSameProcess = ran !== undefined && ran.process === stored?.ran?.process;

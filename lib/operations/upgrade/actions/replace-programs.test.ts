@@ -17,6 +17,7 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
+import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
 import { sha256 } from '@/lib/core/sha256';
 import type { PreflightContext } from '@/lib/runs/action';
 import { localContext, localHost } from '@/lib/testing/local-host';
@@ -248,10 +249,7 @@ test('the pre-upgrade inspection measures the backup size, including external pa
     { key: 'datanode1.chunkMeta', kind: 'chunkMeta', path: at('ssd/CHUNK_METADATA') },
     { key: 'programs', kind: 'programs', path: at('server'), except: ['clusterDemo', 'dolphindb.lic'] },
   ];
-  const measured = async () =>
-    parseInspection(
-      (await localHost().exec(inspectCommand({ dir }, { items }), { timeoutMs: 10_000 })).stdout,
-    ).backupBytes;
+  const measured = async () => totalBytes(await measureParts({ conn: localHost() }, items));
   // Each file is rounded up to whole blocks: dolphindb, dolphindb.dos, dolphindb.cfg, web/index.html,
   // plugins/own/x.
   const before = 5 * 4096;
@@ -264,9 +262,7 @@ test('the pre-upgrade inspection measures the backup size, including external pa
 
 test('the pre-upgrade inspection checks the backup directory, or its nearest existing parent', async () => {
   const inspect = async (baseDir: string) =>
-    parseInspection(
-      (await localHost().exec(inspectCommand({ dir }, { items: [], baseDir }), { timeoutMs: 10_000 })).stdout,
-    );
+    parseInspection((await localHost().exec(inspectCommand({ dir }, baseDir), { timeoutMs: 10_000 })).stdout);
   const free = expect.any(Number);
   expect(await inspect(at('not/there/yet'))).toMatchObject({
     base: { writable: true, same: true, freeBytes: free },

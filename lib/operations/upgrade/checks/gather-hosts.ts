@@ -1,4 +1,5 @@
 import 'server-only';
+import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
 import { linksCommand, parseLinks } from '@/lib/cluster/installations/links';
 import { Marker } from '@/lib/cluster/installations/marker';
 import { pathsOf } from '@/lib/cluster/installations/paths';
@@ -65,12 +66,14 @@ export function gatherInstallations(
   settings?: BackupPaths,
 ): Promise<InstallationFacts[]> {
   const clusterCfg = settings ? clusterCfgOf(installations, settings) : '';
-  const ahead = async (conn: HostConnection, at: ResolvedInstallation) => {
+  const backupSize = async (conn: HostConnection, at: ResolvedInstallation) => {
     if (!settings) return undefined;
     const own = await limitBackup({ conn }, at.dir, backupItems(at, settings, clusterCfg, true));
     const written = writtenIn(at, settings, clusterCfg);
     const { items } = await followLinks({ conn }, { items: own, dir: at.dir, written });
-    return { items, baseDir: settings.baseDir };
+    const measures = await measureParts({ conn }, items);
+    const programs = measures.filter((_, index) => items[index]?.kind === 'programs');
+    return { backupBytes: totalBytes(measures), programBytes: totalBytes(programs) };
   };
   return Promise.all(
     installations.map(async (at): Promise<InstallationFacts> => {
@@ -81,13 +84,16 @@ export function gatherInstallations(
           readOnly: true,
           label: 'inspect the host before an upgrade',
         };
-        const { stdout } = await withHost(at.hostId, async (conn) =>
-          conn.exec(
-            `${linksCommand([pathsOf(at).programs])}\n${inspectCommand(at, await ahead(conn, at))}`,
-            options,
-          ),
-        );
-        return { ...factsOf(parseInspection(stdout), at, settings?.baseDir), links: parseLinks(stdout) };
+        const command = `${linksCommand([pathsOf(at).programs])}\n${inspectCommand(at, settings?.baseDir)}`;
+        return await withHost(at.hostId, async (conn) => {
+          const size = await backupSize(conn, at);
+          const { stdout } = await conn.exec(command, options);
+          return {
+            ...factsOf(parseInspection(stdout), at, settings?.baseDir),
+            ...size,
+            links: parseLinks(stdout),
+          };
+        });
       } catch (error) {
         const { code, text, detail } = toAppError(error);
         const { seen, remedy } = detail;

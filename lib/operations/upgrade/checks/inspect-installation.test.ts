@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { measureCommand } from '@/lib/cluster/backup-files/measure';
 import { resolveLayout } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { backupItems } from '@/lib/operations/metadata-backup/items';
@@ -9,9 +10,6 @@ test('parses every section of the inspection output, and omits a malformed one',
 x86_64
 @@free
 1000
-@@backup
-raft 50
-programs 500
 @@base
 looked
 writable
@@ -34,8 +32,6 @@ ZGVm
   expect(parseInspection(output)).toEqual({
     arch: 'x86_64',
     freeBytes: 1000 * 1024,
-    backupBytes: 550,
-    programBytes: 500,
     base: { writable: true, same: false, freeBytes: 70 * 1024 },
     missingTools: ['unzip'],
     binarySha256: 'a'.repeat(64),
@@ -61,9 +57,9 @@ test('the inspection never traverses the data under clusterDemo, which may hold 
   const [at] = resolveLayout(cluster, [{ id: 'h1', address: '10.0.0.1' }]).installations;
   if (!at) throw new Error('no installation');
   const items = backupItems(at, { ha: true, documents: [] }, '', true);
-  const walks = inspectCommand({ dir: '/opt/dolphindb' }, { items })
+  const walks = measureCommand(items)
     .split('\n')
-    .filter((line) => /\b(du|find)\b/.test(line) && !line.startsWith('echo'));
+    .filter((line) => /\b(du|find) /.test(line));
   expect(walks).toHaveLength(items.length);
   const bounded =
     /-maxdepth 1|-path '?\.\/clusterDemo'?.* -prune|\/(raft|dfsMeta|sysmgmt|CHUNK_METADATA|config)'? &&/;

@@ -1,5 +1,3 @@
-import { bytesOfPart } from '@/lib/cluster/backup-files/commands';
-import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { programsCommand } from '@/lib/cluster/installations/image';
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
@@ -13,9 +11,6 @@ import { quote } from '@/lib/core/commands/quote';
 export interface Inspection {
   arch?: string;
   freeBytes?: number;
-  backupBytes?: number;
-  /** The binaries' share of it. */
-  programBytes?: number;
   base?: { freeBytes?: number; writable: boolean; same: boolean };
   missingTools: string[];
   binarySha256?: string;
@@ -29,14 +24,6 @@ export interface Inspection {
 
 const TOOLS = ['unzip', 'sha256sum', 'setsid', 'find', 'awk', 'base64'];
 
-/** What the upgrade will back up, and the backup directory if it is outside the installation. */
-interface BackupAhead {
-  items: BackupItem[];
-  baseDir?: string | undefined;
-}
-
-const sizeLine = (item: BackupItem) => `printf '%s ' ${item.kind}; ${bytesOfPart(item)}`;
-
 /** Inspects the backup directory, or its nearest existing parent. */
 const baseLines = (dir: string, baseDir: string) => [
   `echo "@@base"; echo looked; ${nearestExisting(quote(baseDir), 'directory')}`,
@@ -48,8 +35,8 @@ const baseLines = (dir: string, baseDir: string) => [
 const printIfThere = (path: string): string =>
   `${requireVisible(quote(path))}; [ ! -e ${quote(path)} ] || cat ${quote(path)} || exit 74`;
 
-/** Returns one read-only command that inspects an installation. */
-export function inspectCommand(at: InstalledAt, backup?: BackupAhead): string {
+/** Returns one read-only command that inspects an installation, and the backup directory if that is outside it. */
+export function inspectCommand(at: InstalledAt, baseDir?: string): string {
   const { dir } = at;
   const { licence } = pathsOf(at);
   const tools = at.project ? ['docker', ...TOOLS.slice(1)] : TOOLS;
@@ -57,8 +44,7 @@ export function inspectCommand(at: InstalledAt, backup?: BackupAhead): string {
   return [
     'echo "@@arch"; uname -m',
     `echo "@@free"; ${freeKilobytes(quote(dir))}`,
-    ...(backup ? ['echo "@@backup"', ...backup.items.map(sizeLine)] : []),
-    ...(backup?.baseDir ? baseLines(dir, backup.baseDir) : []),
+    ...(baseDir ? baseLines(dir, baseDir) : []),
     `echo "@@tools"; for t in ${tools.join(' ')}; do command -v $t >/dev/null || echo $t; done`,
     `echo "@@hash"; ${programsCommand(at)}`,
     `echo "@@marker"; ${printIfThere(ownPathsOf(dir).marker)}`,
@@ -79,19 +65,13 @@ function sections(output: string): Map<string, string> {
   return found;
 }
 
-/** Sums the `kind bytes` lines of one kind, or of all kinds if none is given. */
-function sumOf(lines: string[], kind: string): number {
-  const sizes = lines.map((line) => line.split(' ')).filter(([of]) => kind === '' || of === kind);
-  return sizes.reduce((sum, [, bytes]) => sum + (Number(bytes) || 0), 0);
-}
-
 /** Reads the output of `inspectCommand`; a part that is missing or damaged is left out. */
 export function parseInspection(output: string): Inspection {
   const at = sections(output);
   const lines = (name: string) => (at.get(name) ?? '').split('\n').filter(Boolean);
   const free = parseFreeBytes(at.get('free'));
   const baseFree = parseFreeBytes(at.get('basefree'));
-  const [backup, base] = ['backup', 'base'].map((name) => (at.has(name) ? lines(name) : undefined));
+  const base = at.has('base') ? lines('base') : undefined;
   const hash = /^[0-9a-f]{64}/.exec(at.get('hash') ?? '')?.[0];
   const [marker, oldMarker, licence, arch] = ['marker', 'before', 'licence', 'arch'].map((name) =>
     at.get(name)?.trim(),
@@ -100,7 +80,6 @@ export function parseInspection(output: string): Inspection {
     missingTools: lines('tools'),
     ...(arch && { arch }),
     ...(free !== undefined && { freeBytes: free }),
-    ...(backup && { backupBytes: sumOf(backup, ''), programBytes: sumOf(backup, 'programs') }),
     ...(base && {
       base: {
         writable: base.includes('writable'),
