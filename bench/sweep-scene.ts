@@ -2,6 +2,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Deck, type Node, PASSWORD } from '@/e2e/explore/deck';
+import { db } from '@/lib/platform/db/client';
 import { newest, resolved } from '../e2e/explore/inputs';
 import { VERSIONS } from '../e2e/explore/layouts';
 import { OPERATIONS } from '../e2e/explore/operations';
@@ -80,7 +81,7 @@ function samplesOf(deck: Deck, file: string, data: Node): Record<string, unknown
     packageId: id('/packages'),
     policyId: id(`${deck.cluster}/backup-policies`),
     pointId: id(`${deck.cluster}/restore-points`),
-    spec: async () => (await deck.call<{ spec?: object }>(deck.cluster)).spec,
+    spec: async () => (await db().cluster.findFirstOrThrow()).spec,
     package: once(async () => (await deck.must(`deck upload ${await packageFile()}`)) && VERSIONS.next),
     configDir: once(async () => {
       const dir = emptyDir();

@@ -63,7 +63,8 @@ export async function benchSweep(): Promise<void> {
   if (runnable.length === 0) throw new Error('BENCH_KINDS and BENCH_ONLY leave nothing to run.');
   const dir = path.resolve(BENCH_LOGS || mkdtempSync(path.join(tmpdir(), 'deck-sweep-')));
   mkdirSync(dir, { recursive: true });
-  const [rowsFile, resultsFile] = [path.join(dir, 'rows.json'), path.join(dir, 'results.jsonl')];
+  const rowsFile = path.join(dir, 'rows.json');
+  const resultsFile = path.join(dir, 'results.jsonl');
   writeFileSync(rowsFile, JSON.stringify(runnable));
   writeFileSync(resultsFile, '');
   const failed: string[] = [];
