@@ -5,6 +5,7 @@ import { EnvironmentBadge } from '@/components/cluster/environment/badge';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
 import { affectedTexts, effectText } from '@/lib/alerts/incidents/effect-text';
@@ -21,15 +22,16 @@ const observed = 'whitespace-pre-line font-mono text-xs text-muted';
 /** An alert's subject and rule. */
 function Origin({ alert: { link: to, rule, withheld, silenced } }: { alert: AlertRow }): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const { en, zh } = useRules()[rule].name;
   return (
     <>
       {to?.href ? (
         <Link className={link} href={to.href}>
-          {t(to.label)}
+          {labelOf(t(to.label))}
         </Link>
       ) : (
-        to && <span>{t(to.label)}</span>
+        to && <span>{labelOf(t(to.label))}</span>
       )}
       <span>{t({ en: `Rule: ${en}`, zh: `规则：${zh}` })}</span>
       {withheld ? <Badge>{t({ en: 'silenced, not sent', zh: '已静默，未发送' })}</Badge> : null}

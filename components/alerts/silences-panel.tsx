@@ -7,6 +7,7 @@ import { post } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
+import { useHostLabel } from '@/components/ui/host-names';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
@@ -34,6 +35,7 @@ const endLabel = { en: 'End silence', zh: '结束静默' };
 
 export function SilencesPanel({ rows, ...choices }: Props) {
   const t = useT();
+  const labelOf = useHostLabel();
   const kinds = useRules();
   const mayChange = (clusterId: string | undefined) =>
     choices.maySilenceAll || choices.clusters.some(({ id }) => id === clusterId);
@@ -43,7 +45,7 @@ export function SilencesPanel({ rows, ...choices }: Props) {
     [
       cluster?.name ?? t({ en: 'all clusters', zh: '所有集群' }),
       t(rule ? kinds[rule].name : { en: 'all rules', zh: '所有规则' }),
-      ...(subject ? [t(subjectLabel(subject))] : []),
+      ...(subject ? [labelOf(t(subjectLabel(subject)))] : []),
     ].join(' · ');
   const current = rows.filter(({ active }) => active);
   const { shown, search, footer } = useShortList([...new Set([...current, ...rows])], {

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { CodeLink } from '@/components/ui/code-link';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { Time, useWhen } from '@/components/ui/time';
 import { subjectLabel } from '@/lib/alerts/words';
@@ -20,15 +21,18 @@ const SHOWN = 3;
 /** One statement, and every subject that it is true of. */
 function Statement({ same, title }: { same: Evidence[]; title: string }): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const { message, seen } = same[0] as Evidence;
   const text = t(message);
-  const subjects = same.filter(({ subject }) => subject && (same.length > 1 || !text.includes(subject)));
+  const subjects = same.filter(
+    ({ subject }) => subject && (same.length > 1 || !text.includes(labelOf(subject))),
+  );
   return (
     <p>
       {text === title ? null : <span className="mr-2">{text} </span>}
       {subjects.map(({ subject, href }) => (
         <Link key={subject} href={href} className="mr-2 inline-block font-mono text-sm underline">
-          {t(subjectLabel(subject))}
+          {labelOf(t(subjectLabel(subject)))}
         </Link>
       ))}
       {seen ? <span className="block whitespace-pre-line font-mono text-xs text-muted">{seen}</span> : null}
@@ -75,13 +79,15 @@ export function EntryRow({
   children?: ReactNode;
 }): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const when = useWhen();
   const { key, level, area, evidence, omitted, fix, accepted } = entry;
   const title = t(entry.title);
   const groups = [...groupBy(evidence, ({ message, seen }) => `${message.en} ${seen}`).values()];
   const first = groups.slice(0, SHOWN);
   const rest = groups.slice(SHOWN);
-  const gist = evidence[0] && t(evidence[0].message) !== title ? gistOf(evidence) : undefined;
+  const named = evidence.map((each) => ({ ...each, subject: labelOf(each.subject) }));
+  const gist = evidence[0] && t(evidence[0].message) !== title ? gistOf(named) : undefined;
   const times = evidence.flatMap(({ at }) => at ?? []);
   const until = accepted && when.time(new Date(accepted.endsAt));
   return (

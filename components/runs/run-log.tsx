@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useHostLabel } from '@/components/ui/host-names';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import type { LogLine, RunView } from '@/lib/runs/view';
 
@@ -19,6 +20,7 @@ const checks = { out: '', err: 'text-attention', info: 'text-muted' };
 /** The log of the run or of the selected step. Follows the end until the user scrolls up. */
 export function RunLog({ lines, run, stepKey, onClear }: Props) {
   const t = useT();
+  const labelOf = useHostLabel();
   const timeZone = useZone();
   const clock = useMemo(
     () => new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'medium' }),
@@ -39,7 +41,7 @@ export function RunLog({ lines, run, stepKey, onClear }: Props) {
       {stepKey ? (
         <p className="flex items-center gap-2 border-line border-b px-4 py-1.5 text-sm">
           {t({ en: 'Show only', zh: '仅显示' })}:{' '}
-          {t(steps.get(stepKey)?.title ?? { en: stepKey, zh: stepKey })} {steps.get(stepKey)?.host}
+          {t(steps.get(stepKey)?.title ?? { en: stepKey, zh: stepKey })} {labelOf(steps.get(stepKey)?.host)}
           <Button small kind="quiet" onClick={onClear}>
             {t({ en: 'Show all', zh: '显示全部' })}
           </Button>
@@ -63,7 +65,7 @@ export function RunLog({ lines, run, stepKey, onClear }: Props) {
         {visible.map((line) => (
           <p key={line.seq} className={cx('whitespace-pre-wrap break-all', checks[line.stream])}>
             <span className="select-none text-muted">
-              {clock.format(new Date(line.at))} {(line.stepKey && steps.get(line.stepKey)?.host) ?? ''}{' '}
+              {clock.format(new Date(line.at))} {labelOf(steps.get(line.stepKey ?? '')?.host)}{' '}
             </span>
             {t({ en: line.text, zh: line.zh ?? line.text })}
           </p>

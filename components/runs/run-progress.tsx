@@ -6,6 +6,7 @@ import { addressOf } from '@/components/form/requests';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Fold } from '@/components/ui/fold';
+import { useHostLabel } from '@/components/ui/host-names';
 import type { HostVersion } from '@/lib/cluster/rollout/lanes';
 import { useT } from '@/lib/core/i18n/client';
 import { causesOf } from '@/lib/runs/causes';
@@ -29,6 +30,7 @@ const MOST_CAUSES = 3;
 /** A run's lanes, with its errors above them and its log on demand. A failed step opens its log by itself. */
 export function RunProgress({ run, lines, versions, now, mayOperate, children }: Props): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const log = useRef<HTMLDetailsElement>(null);
   // The user's choice wins until the run is resumed.
   const [choice, setChoice] = useState<{ attempt: number; stepKey?: string | undefined }>();
@@ -48,7 +50,9 @@ export function RunProgress({ run, lines, versions, now, mayOperate, children }:
     <div key={steps[0]?.key}>
       <p className="mb-1 line-clamp-3 font-medium">
         {steps
-          .map(({ title, host = '' }) => (t(title).includes(host) ? t(title) : `${t(title)} · ${host}`))
+          .map(({ title, host }) =>
+            t(title).includes(labelOf(host)) ? t(title) : `${t(title)} · ${labelOf(host)}`,
+          )
           .join(t({ en: '; ', zh: '；' }))}
       </p>
       <ErrorNotice error={error} />

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
+import { HostLabel } from '@/components/ui/host-names';
 import { Progress } from '@/components/ui/progress';
 import { formatProgress, timeLeft } from '@/lib/core/format/progress';
 import { formatDuration } from '@/lib/core/format/units';
@@ -38,7 +39,11 @@ export function CurrentStep({
     <div data-step={step.key} className="text-sm">
       <p className="flex flex-wrap gap-x-2">
         <span className="font-medium">{t(step.title)}</span>
-        {host ? <span className="font-mono text-muted">{step.host}</span> : null}
+        {host ? (
+          <span className="font-mono text-muted">
+            <HostLabel address={step.host} />
+          </span>
+        ) : null}
         <Duration step={step} now={now} />
         {progress ? <span className="text-muted">{formatProgress(progress)}</span> : null}
         {progress?.remainingMs ? (
@@ -95,7 +100,12 @@ export function StepRow({ step, now, host, isChosen, onChoose }: RowProps): Reac
         <span className="flex md:w-32">
           <Badge tone={tone}>{t(text)}</Badge>
         </span>{' '}
-        <span>{t(step.title)}</span> {host ? <span className="font-mono text-muted">{step.host}</span> : null}
+        <span>{t(step.title)}</span>{' '}
+        {host ? (
+          <span className="font-mono text-muted">
+            <HostLabel address={step.host} />
+          </span>
+        ) : null}
         <Duration step={step} now={now} />
       </button>
     </li>

@@ -9,6 +9,7 @@ import type { MergedFinding } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import { Button } from './button';
 import { CodeLink } from './code-link';
+import { useHostLabel } from './host-names';
 import { lazily } from './lazily';
 
 const SimilarFindings = lazily(() => import('./similar-findings'));
@@ -54,13 +55,14 @@ interface Props {
 export function FindingList({ findings, ...controls }: Props): ReactNode {
   const { onFix, fixText = fixIt, busy, buttons, brief } = controls;
   const t = useT();
+  const labelOf = useHostLabel();
   const order: Severity[] = ['error', 'warning', 'info'];
   const sorted = [...findings].sort((a, b) => order.indexOf(a.severity) - order.indexOf(b.severity));
   return (
     <ul className="flex flex-col divide-y divide-line">
       {sorted.map((finding) => {
         const where = [
-          finding.host,
+          labelOf(finding.host),
           finding.alias,
           finding.file && finding.line ? `${finding.file}:${finding.line}` : finding.file,
         ]

@@ -1,6 +1,7 @@
 'use client';
 
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
+import { hostLabel } from '@/lib/core/host-label';
 
 const Context = createContext<ReadonlyMap<string, string>>(new Map());
 
@@ -24,6 +25,17 @@ export function HostNames({ hosts, children }: Props): ReactNode {
 export function useHostName(): (address: string) => string {
   const names = useContext(Context);
   return (address) => names.get(address) ?? address;
+}
+
+/** Like `useHostName`, as text with the address beside the name. What is not a host's address stays as it is. */
+export function useHostLabel(): (address?: string) => string {
+  const nameOf = useHostName();
+  return (address = '') => hostLabel({ address, name: nameOf(address) });
+}
+
+/** The same text, for a component that renders on the server or has no other use for the hook. */
+export function HostLabel({ address }: { address: string | undefined }): ReactNode {
+  return useHostLabel()(address);
 }
 
 /** A host's name, with the address if that says more. */

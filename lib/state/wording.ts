@@ -1,3 +1,4 @@
+import { hostLabel } from '@/lib/core/host-label';
 import { type Remedy, type Text, targetsOf } from '@/lib/core/text';
 import type { HostState, NodeState } from './types';
 
@@ -53,7 +54,7 @@ export const aliasesOf = (nodes: readonly NodeState[]): string[] => nodes.map(({
 /** Names up to two hosts, and counts more. For titles and buttons. */
 export function fewHosts(hosts: readonly HostState[]): Names {
   const counts = { en: `${hosts.length} hosts`, zh: `${hosts.length} 台主机` };
-  return { ...names(addressesOf(hosts)), ...(hosts.length > 2 && counts) };
+  return { ...names(hosts.map(hostLabel)), ...(hosts.length > 2 && counts) };
 }
 
 /** Names up to three nodes, and counts more. For titles and buttons. */

@@ -84,6 +84,7 @@ export async function run(
   const api = {
     get,
     list: get,
+    tryGet: async () => undefined,
     query: get,
     post,
     retries: new Retries(),

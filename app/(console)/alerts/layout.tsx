@@ -2,11 +2,14 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { RuleTextsProvider } from '@/components/alerts/rule-texts';
 import { PageTabs } from '@/components/entry/shell/page-tabs';
+import { HostNames } from '@/components/ui/host-names';
 import { PageHeader } from '@/components/ui/panel';
 import { ruleTexts } from '@/lib/alerts/checks/present';
+import { byNodeAddress } from '@/lib/core/host-label';
 import { getT } from '@/lib/core/i18n/locale';
 import { navigation } from '@/lib/entry/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
+import { listHosts } from '@/lib/inventory/hosts/queries';
 
 export const metadata: Metadata = { title: 'Alerts · 告警' };
 
@@ -18,7 +21,9 @@ export default async function AlertsLayout({ children }: { children: ReactNode }
       <PageHeader title={t({ en: 'Alerts', zh: '告警' })} />
       <div className="flex flex-col gap-4">
         <PageTabs sections={navigation(access, t)} />
-        <RuleTextsProvider value={ruleTexts}>{children}</RuleTextsProvider>
+        <RuleTextsProvider value={ruleTexts}>
+          <HostNames hosts={byNodeAddress(await listHosts(access))}>{children}</HostNames>
+        </RuleTextsProvider>
       </div>
     </>
   );

@@ -4,6 +4,7 @@ import { AlertTriangle, ChevronDown, Info, XCircle } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
 import { subjectLabel } from '@/lib/alerts/words';
@@ -168,12 +169,13 @@ function subjectWords(subjects: string[]): Text {
 export function ProblemLine({ entry }: { entry: HealthEntry }): ReactNode {
   const { level, title, subjects, evidence, fix } = entry;
   const t = useT();
+  const labelOf = useHostLabel();
   const message = evidence[0] && `${t(evidence[0].message)} ${evidence[0].seen ?? ''}`;
   return (
     <Row level={level} buttons={<FixLink fix={fix} />}>
       <p>
         <strong className="mr-1 font-semibold">{t(title)}</strong>{' '}
-        {subjects.length > 1 ? t(subjectWords(subjects)) : null}
+        {subjects.length > 1 ? t(subjectWords(subjects.map(labelOf))) : null}
         {message}
       </p>
     </Row>

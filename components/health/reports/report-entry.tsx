@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { healthTones } from '@/components/health/tones';
 import { Badge } from '@/components/ui/badge';
+import { HostLabel } from '@/components/ui/host-names';
 import { subjectLabel } from '@/lib/alerts/words';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
@@ -34,7 +35,14 @@ export function ReportEntry({ entry, t, time }: Props): ReactNode {
           <p key={key}>
             {text === t(title) ? null : `${text} `}
             <span className="font-mono text-xs text-muted">
-              {[subjects.join(', '), same[0].seen].filter(Boolean).join(' · ')}
+              {subjects.map((subject, at) => (
+                <Fragment key={subject}>
+                  {at > 0 ? ', ' : null}
+                  <HostLabel address={subject} />
+                </Fragment>
+              ))}
+              {subjects.length > 0 && same[0].seen ? ' · ' : null}
+              {same[0].seen}
             </span>
           </p>
         );

@@ -1,6 +1,7 @@
 'use client';
 
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { HostLabel, useHostLabel } from '@/components/ui/host-names';
 import { Notice } from '@/components/ui/notice';
 import { useShortList } from '@/components/ui/short-list';
 import { useT } from '@/lib/core/i18n/client';
@@ -54,7 +55,7 @@ export function LogSources({ logs }: { logs: NodeLog[] }) {
               source ? (
                 <li key={alias}>
                   <span className="font-mono text-xs">
-                    {alias} · {source.host} · {source.place}
+                    {alias} · <HostLabel address={source.host} /> · {source.place}
                   </span>{' '}
                   {t(route(source))} <span className="text-muted">· {t(source.why)}</span>
                 </li>
@@ -74,6 +75,7 @@ export function LogSources({ logs }: { logs: NodeLog[] }) {
 
 function Clocks({ logs }: { logs: NodeLog[] }) {
   const t = useT();
+  const labelOf = useHostLabel();
   const byHost = new Map(
     logs.flatMap(({ source }) =>
       source?.clock ? [[source.host, source.clock] as [string, NonNullable<LogSource['clock']>]] : [],
@@ -88,12 +90,12 @@ function Clocks({ logs }: { logs: NodeLog[] }) {
         <p key={host}>
           {aheadMs > 0
             ? t({
-                en: `The clock on ${host} is ${seconds(aheadMs)} s ahead of Deck’s clock.`,
-                zh: `${host} 比 Deck 快 ${seconds(aheadMs)} 秒。`,
+                en: `The clock on ${labelOf(host)} is ${seconds(aheadMs)} s ahead of Deck’s clock.`,
+                zh: `${labelOf(host)} 比 Deck 快 ${seconds(aheadMs)} 秒。`,
               })
             : t({
-                en: `The clock on ${host} is ${seconds(aheadMs)} s behind Deck’s clock.`,
-                zh: `${host} 比 Deck 慢 ${seconds(aheadMs)} 秒。`,
+                en: `The clock on ${labelOf(host)} is ${seconds(aheadMs)} s behind Deck’s clock.`,
+                zh: `${labelOf(host)} 比 Deck 慢 ${seconds(aheadMs)} 秒。`,
               })}
         </p>
       ))}

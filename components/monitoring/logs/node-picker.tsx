@@ -4,6 +4,7 @@ import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { controlClass } from '@/components/ui/field';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Menu } from '@/components/ui/menu';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
@@ -48,10 +49,11 @@ export function NodePicker({ nodes, chosen, onChoose }: Props) {
 
 function Choice({ nodes, chosen, onChoose }: Props) {
   const t = useT();
+  const labelOf = useHostLabel();
   const [role, setRole] = useState<LogNode['role'] | ''>('');
   const [text, setText] = useState('');
   const fits = nodes.filter(
-    (node) => (!role || node.role === role) && `${node.alias} ${node.host}`.includes(text.trim()),
+    (node) => (!role || node.role === role) && `${node.alias} ${labelOf(node.host)}`.includes(text.trim()),
   );
   const present = roles.filter((each) => nodes.some((node) => node.role === each));
   return (

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { buttonClass } from '@/components/ui/button';
 import { CodeLink } from '@/components/ui/code-link';
 import { SeverityBadge } from '@/components/ui/finding-list';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { EmptyState, Panel } from '@/components/ui/panel';
@@ -35,9 +36,10 @@ const WORST_FIRST: Severity[] = ['error', 'warning', 'info'];
 
 function Row({ clusterId, finding }: { clusterId: string; finding: Finding }): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const { rule, severity, message, seen, why, remedy, file = '', line, host, alias } = finding;
   const { href, text } = pageFor(clusterId, file);
-  const where = [host, alias, line ? `${file}:${line}` : file].filter(Boolean);
+  const where = [labelOf(host), alias, line ? `${file}:${line}` : file].filter(Boolean);
   return (
     <OpeningRow
       columns={3}
@@ -62,7 +64,7 @@ function Row({ clusterId, finding }: { clusterId: string; finding: Finding }): R
         </>
       }
     >
-      <Td className="font-mono text-sm text-muted">{alias ?? (file || host)}</Td>
+      <Td className="font-mono text-sm text-muted">{alias ?? (file || labelOf(host))}</Td>
     </OpeningRow>
   );
 }
@@ -76,11 +78,13 @@ export function ClusterFindings({
   findings: Finding[];
 }): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const levels = WORST_FIRST.map((level) => findings.filter(({ severity }) => severity === level));
   const { shown, search, footer } = useShortList(levels.flat(), {
     search: {
       label: t({ en: 'Search findings', zh: '搜索检查结果' }),
-      textOf: ({ rule, message, file, alias, host }) => [rule, t(message), file, alias, host].join(' '),
+      textOf: ({ rule, message, file, alias, host }) =>
+        [rule, t(message), file, alias, labelOf(host)].join(' '),
     },
   });
   if (findings.length === 0)

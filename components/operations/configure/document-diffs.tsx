@@ -1,6 +1,7 @@
 'use client';
 
 import { DiffView } from '@/components/ui/diff-view';
+import { useHostLabel } from '@/components/ui/host-names';
 import { useShortList } from '@/components/ui/short-list';
 import { mergeSameDiffs } from '@/lib/cluster/revisions/same-diffs';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
@@ -16,6 +17,7 @@ interface Props {
 /** A change's diffs, each once, with the config files that get it and where they are written. */
 export function DocumentDiffs({ diffs, short }: Props) {
   const t = useT();
+  const labelOf = useHostLabel();
   const { shown, footer } = useShortList(mergeSameDiffs(diffs), { size: short ? 3 : diffs.length });
   if (diffs.length === 0)
     return <p className="p-3 text-muted">{t({ en: 'No config file changes.', zh: '配置文件没有变化。' })}</p>;
@@ -32,7 +34,7 @@ export function DocumentDiffs({ diffs, short }: Props) {
                 ),
               ].map(([path, own]) => (
                 <p key={path ?? ''} className="wrap-anywhere text-xs text-muted">
-                  {[own.flatMap(({ host, group }) => (host && !group ? host : [])).join(', '), path]
+                  {[own.flatMap(({ host, group }) => (host && !group ? labelOf(host) : [])).join(', '), path]
                     .filter(Boolean)
                     .join(':')}
                 </p>

@@ -4,6 +4,7 @@ import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { HostLabel } from '@/components/ui/host-names';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
@@ -62,7 +63,10 @@ function Row({ item, withGroup }: { item: DriftItem; withGroup: boolean }) {
       <Td className="font-mono text-sm">
         {files.map((file) => (
           <span key={file.host} className="block">
-            <span className="text-muted">{file.host}</span> {value(file.value)}
+            <span className="text-muted">
+              <HostLabel address={file.host} />
+            </span>{' '}
+            {value(file.value)}
             {file.notInEffect ? (
               <span className="pl-2 font-sans text-xs text-muted">
                 {t({ en: 'not in effect', zh: '未生效' })}

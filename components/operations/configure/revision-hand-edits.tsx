@@ -2,10 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { Fold } from '@/components/ui/fold';
+import { useHostName } from '@/components/ui/host-names';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
 import { shownValue } from '@/lib/core/config/secret-values';
+import { givenName } from '@/lib/core/host-label';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 
@@ -17,8 +19,15 @@ interface Props {
 /** The edits made outside Deck that a revision took over with its own change, or overwrote. */
 export function RevisionHandEdits({ diffs, fate }: Props): ReactNode {
   const t = useT();
+  const nameOf = useHostName();
   const edits = diffs.flatMap(({ key, [fate]: own = [] }) =>
-    own.map((edit) => ({ ...edit, key: 'host' in edit ? `${key} (${edit.host})` : key })),
+    own.map((edit) => ({
+      ...edit,
+      key:
+        'host' in edit && typeof edit.host === 'string'
+          ? `${key} (${givenName({ address: edit.host, name: nameOf(edit.host) })})`
+          : key,
+    })),
   );
   if (edits.length === 0) return null;
   const count = counted(edits.length, 'hand edit');

@@ -3,6 +3,7 @@
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { FoldRow } from '@/components/ui/fold-row';
+import { HostLabel } from '@/components/ui/host-names';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
@@ -52,7 +53,7 @@ function HostRows({ host, at, busy, onPutBack }: { host: HostLicence } & Omit<Pr
     <>
       <tr>
         <Td rowSpan={kept.length + 1}>
-          {address} <span className="font-mono text-xs text-muted">{dir}/server</span>
+          <HostLabel address={address} /> <span className="font-mono text-xs text-muted">{dir}/server</span>
         </Td>
         {file ? <FileCells file={file} at={at} /> : <Td colSpan={3}>{error ? t(error.text) : ''}</Td>}
         <Td>

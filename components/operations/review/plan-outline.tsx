@@ -2,6 +2,7 @@
 
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useHostLabel } from '@/components/ui/host-names';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import type { StageOutline } from '@/lib/runs/outline-view';
@@ -9,6 +10,7 @@ import type { StageOutline } from '@/lib/runs/outline-view';
 /** The steps of a plan, folded by host. The stages' numbers give the order across hosts. */
 export function PlanOutline({ stages }: { stages: StageOutline[] }): ReactNode {
   const t = useT();
+  const labelOf = useHostLabel();
   const all = stages.flatMap((stage) => stage.steps.map((step) => ({ ...step, stage })));
   return (
     <ul
@@ -25,7 +27,7 @@ export function PlanOutline({ stages }: { stages: StageOutline[] }): ReactNode {
               />
               {t(
                 host
-                  ? { en: `Steps on ${host}`, zh: `${host} 上的步骤` }
+                  ? { en: `Steps on ${labelOf(host)}`, zh: `${labelOf(host)} 上的步骤` }
                   : { en: 'Steps in Deck', zh: 'Deck 执行的步骤' },
               )}
             </summary>

@@ -1,7 +1,8 @@
 'use client';
 
 import { useFields } from '@/components/form/use-fields';
-import { Options, SelectField } from '@/components/ui/field';
+import { SelectField } from '@/components/ui/field';
+import { HostOptions } from '@/components/ui/host-names';
 import { useT } from '@/lib/core/i18n/client';
 import { OperationDialog } from './operation-dialog';
 
@@ -31,7 +32,7 @@ export default function RebuildDialog({ clusterId, hosts, onClose }: Props) {
           {...form.field('host')}
         >
           {host ? null : <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>}
-          <Options of={hosts} />
+          <HostOptions hosts={hosts.map((address) => ({ address }))} />
         </SelectField>
       }
       onClose={onClose}

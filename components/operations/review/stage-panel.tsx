@@ -4,6 +4,7 @@ import { ChevronRight, ShieldCheck } from 'lucide-react';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { DiffView } from '@/components/ui/diff-view';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import { joinTexts, type Text } from '@/lib/core/text';
@@ -31,6 +32,7 @@ export function Checks({ checks }: { checks: Text[] }) {
 /** One stage of a dry run: its steps, what each would do, and the files compared. */
 export function StagePanel({ title, steps }: { title: Text; steps: PlanDryRun['steps'] }) {
   const t = useT();
+  const labelOf = useHostLabel();
   return (
     <Panel title={t(title)}>
       <ul className="divide-y divide-line">
@@ -45,8 +47,8 @@ export function StagePanel({ title, steps }: { title: Text; steps: PlanDryRun['s
                 />
                 <Badge tone={states[step.state].tone}>{t(states[step.state].text)}</Badge>
                 <span>{t(step.title)}</span>
-                {step.host && !t(step.title).includes(step.host) ? (
-                  <span className="font-mono text-sm text-muted">{step.host}</span>
+                {step.host && !t(step.title).includes(labelOf(step.host)) ? (
+                  <span className="font-mono text-sm text-muted">{labelOf(step.host)}</span>
                 ) : null}
               </summary>
               <div className="mt-2 flex flex-col gap-2 pl-2">

@@ -1,6 +1,7 @@
 'use client';
 
 import { Badge, type Tone } from '@/components/ui/badge';
+import { useHostLabel } from '@/components/ui/host-names';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -16,6 +17,7 @@ const checks: Record<EndHost['programs'], { tone: Tone; text: Text }> = {
 /** The current state of each installation, as found on the hosts. */
 export function EndHosts({ hosts }: { hosts: EndHost[] }) {
   const t = useT();
+  const labelOf = useHostLabel();
   const several = new Set(hosts.map(({ host }) => host)).size < hosts.length;
   const heads = [
     t({ en: 'Host', zh: '主机' }),
@@ -26,7 +28,7 @@ export function EndHosts({ hosts }: { hosts: EndHost[] }) {
     <Table label={t({ en: 'Current state of each host', zh: '各主机现状' })} heads={heads}>
       {hosts.map(({ host, dir, version, programs, error }) => (
         <tr key={`${host}:${dir}`}>
-          <Td className="font-mono text-sm">{several ? `${host}:${dir}` : host}</Td>
+          <Td className="font-mono text-sm">{several ? `${labelOf(host)}:${dir}` : labelOf(host)}</Td>
           <Td className="font-mono text-sm">{version ?? '—'}</Td>
           <Td>
             <Badge tone={checks[programs].tone}>{t(checks[programs].text)}</Badge>

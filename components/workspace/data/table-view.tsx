@@ -4,6 +4,7 @@ import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Pending } from '@/components/operations/configure/pending';
+import { HostLabel } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td, Th } from '@/components/ui/table';
@@ -116,7 +117,7 @@ function Nodes({ clusterId, nodes }: Pick<TableDetail, 'nodes'> & { clusterId: s
               <tr key={node.node}>
                 <Td>{node.node}</Td>
                 <Td className="font-mono text-sm">
-                  {live?.find(({ alias }) => alias === node.node)?.host ?? '–'}
+                  <HostLabel address={live?.find(({ alias }) => alias === node.node)?.host ?? '–'} />
                 </Td>
                 <Figure shown={count(node.partitions)} />
                 <Figure shown={count(node.rows)} />

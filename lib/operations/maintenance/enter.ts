@@ -193,7 +193,7 @@ export const enterMaintenance: Operation<Input, MaintenanceFacts> = {
   family: 'startStop',
   actions: [lockNodes, recordMaintenance],
   input: Input,
-  title: (it) => maintenanceTitle('enter', scopeOf(it).nodes[0]?.address ?? it.input.host, it.cluster.name),
+  title: (it) => maintenanceTitle('enter', it),
   // An outage of a cluster on several hosts has its own confirmation.
   asksForOutage: (it) => costsOf(it).majority,
   gatherFacts: (cluster, { host }, context) => gatherMaintenanceFacts(cluster, host, 'stop', context),

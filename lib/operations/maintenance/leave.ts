@@ -178,7 +178,7 @@ export const leaveMaintenance: Operation<HostInput, Facts> = {
   family: 'startStop',
   actions: [unlockNodes],
   input: HostInput,
-  title: (it) => maintenanceTitle('leave', scopeOf(it).nodes[0]?.address ?? it.input.host, it.cluster.name),
+  title: (it) => maintenanceTitle('leave', it),
   async gatherFacts(cluster, { host }, context) {
     const facts = await gatherMaintenanceFacts(cluster, host, 'start', context);
     return { ...facts, unreached: scopeOf({ cluster, facts }).own && (await contact(facts.hostId)) };

@@ -117,3 +117,10 @@ test('leaving asks first if no leader can be elected', () => {
     { rule: 'MAINTENANCE-NO-LEADER', accept: 'read' },
   ]);
 });
+
+test('the title names the host, and no step depends on the name', () => {
+  const plain = caseWith(3, [1, 2, 3], []);
+  const named = { ...plain, facts: { ...(plain.facts as object), hostName: 'shared-box' } } as typeof plain;
+  expect(enterMaintenance.title(named).en).toContain('Enter maintenance on shared-box (');
+  expect(enterMaintenance.plan(named)).toEqual(enterMaintenance.plan(plain));
+});

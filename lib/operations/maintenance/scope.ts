@@ -9,12 +9,14 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import type { OperateFacts } from '@/lib/cluster/rollout/operate-facts';
 import type { Finding } from '@/lib/core/finding';
+import { givenName } from '@/lib/core/host-label';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { clusterStep, MINUTE, stage } from '@/lib/runs/steps';
+import type { Case } from '../operation';
 import { type RecordArgs, recordMaintenance } from './record';
 
 export const HostInput = z.object({
@@ -26,6 +28,7 @@ export type HostInput = z.infer<typeof HostInput>;
 export interface MaintenanceFacts extends OperateFacts {
   /** Empty if the cluster has no such host. */
   hostId: string;
+  hostName?: string | undefined;
   inMaintenance: Maintenance[];
 }
 
@@ -57,7 +60,8 @@ export async function gatherMaintenanceFacts(
     context,
     account: () => consoleAccount(id, controllers),
   });
-  return { ...facts, hostId, inMaintenance: await hostsInMaintenance(id) };
+  const row = await db().host.findUnique({ where: { id: hostId }, select: { name: true } });
+  return { ...facts, hostId, hostName: row?.name, inMaintenance: await hostsInMaintenance(id) };
 }
 
 export interface Scope {
@@ -93,10 +97,16 @@ export function scopeOf({ cluster, facts }: { cluster: ResolvedCluster; facts: M
 
 export type Direction = 'enter' | 'leave';
 
-export const maintenanceTitle = (direction: Direction, address: string, cluster: string): Text =>
-  direction === 'enter'
-    ? { en: `Enter maintenance on ${address} (${cluster})`, zh: `${address} 进入维护（${cluster}）` }
-    : { en: `Leave maintenance on ${address} (${cluster})`, zh: `${address} 退出维护（${cluster}）` };
+export function maintenanceTitle(direction: Direction, it: Case<HostInput, MaintenanceFacts>): Text {
+  const host = givenName({
+    address: scopeOf(it).nodes[0]?.address ?? it.input.host,
+    name: it.facts.hostName,
+  });
+  const cluster = it.cluster.name;
+  return direction === 'enter'
+    ? { en: `Enter maintenance on ${host} (${cluster})`, zh: `${host} 进入维护（${cluster}）` }
+    : { en: `Leave maintenance on ${host} (${cluster})`, zh: `${host} 退出维护（${cluster}）` };
+}
 
 export const noSuchHost = (host: string): Finding =>
   finding.error('MAINTENANCE-HOST-GONE', {

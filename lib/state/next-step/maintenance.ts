@@ -1,3 +1,4 @@
+import { givenName } from '@/lib/core/host-label';
 import type { Text } from '@/lib/core/text';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { Step } from '../answers';
@@ -23,8 +24,8 @@ function leave(state: ClusterState, host: HostState, reason: Text): Step {
   return {
     ...operation('maintenance-leave', { host: host.address }),
     label: {
-      en: `Leave maintenance on ${host.address}${regains ? ' to regain the quorum' : ''}`,
-      zh: `让 ${host.address} 退出维护${regains ? '以恢复多数派' : ''}`,
+      en: `Leave maintenance on ${givenName(host)}${regains ? ' to regain the quorum' : ''}`,
+      zh: `让 ${givenName(host)} 退出维护${regains ? '以恢复多数派' : ''}`,
     },
     why: sentences(reason, gainOf(state, nodes)),
   };
@@ -37,15 +38,15 @@ export function* leaveMaintenanceEarly(state: ClusterState): Candidates {
   if (!needsAllNodes(state) && !(canElect(state, available) && isOutage(state))) return;
   for (const host of hosts)
     yield leave(state, host, {
-      en: `After another failure, the cluster needs the nodes on ${host.address}. Make sure that the work on that host allows them to start.`,
-      zh: `由于出现了其他故障，集群需要 ${host.address} 上的节点。请先确认该主机上的维护工作不妨碍节点启动。`,
+      en: `After another failure, the cluster needs the nodes on ${givenName(host)}. Make sure that the work on that host allows them to start.`,
+      zh: `由于出现了其他故障，集群需要 ${givenName(host)} 上的节点。请先确认该主机上的维护工作不妨碍节点启动。`,
     });
 }
 
 export function* leaveMaintenanceWhenDone(state: ClusterState): Candidates {
   for (const host of readyHosts(state))
     yield leave(state, host, {
-      en: `When the work on ${host.address} is done, leave maintenance to put its nodes back in service.`,
-      zh: `${host.address} 上的维护工作完成后，退出维护即可让其节点恢复服务。`,
+      en: `When the work on ${givenName(host)} is done, leave maintenance to put its nodes back in service.`,
+      zh: `${givenName(host)} 上的维护工作完成后，退出维护即可让其节点恢复服务。`,
     });
 }

@@ -109,6 +109,11 @@ export class Api {
     return this.retries.run(() => this.send({ method: 'GET', path }));
   }
 
+  /** Reads what a command can do without, so it neither retries nor fails. */
+  tryGet<T>(path: string): Promise<T | undefined> {
+    return this.send<T>({ method: 'GET', path, signal: AbortSignal.timeout(5000) }).catch(() => undefined);
+  }
+
   /** Posts a request that only reads, such as a review. */
   query<T>(path: string, body: object = {}): Promise<T> {
     return this.retries.run(() => this.send({ method: 'POST', path, body }), true);

@@ -10,6 +10,7 @@ import type { Run } from '@/lib/entry/api/requests/run-schemas';
 import { needsRollback } from '@/lib/state/upgrade-advice';
 import type { Context } from './context';
 import { EXIT } from './failure';
+import { learnHostNames } from './host-names';
 import { deadlineOf, explainingInterrupt, requestStays, runContinues } from './interrupt';
 import { openWaits, waitNews } from './waits';
 
@@ -147,7 +148,8 @@ export async function followRun(
   const run = await explainingInterrupt(
     context,
     () => runContinues(id, latest),
-    () => poll(`/runs/${encodeURIComponent(id)}`, context, deadline, isOver),
+    () =>
+      learnHostNames(context).then(() => poll(`/runs/${encodeURIComponent(id)}`, context, deadline, isOver)),
   );
   const problem = run.error ?? run.warning;
   if (problem) out.problem(problem);

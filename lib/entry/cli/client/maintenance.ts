@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostOutcome } from '@/lib/change-control/host-maintenance';
 import { ENVIRONMENTS, withEnvironment } from '@/lib/core/cluster-environment';
+import { byNodeAddress } from '@/lib/core/host-label';
 import type { HostReview } from '@/lib/entry/api/requests/host-maintenance';
 import type { DryRun } from '@/lib/entry/api/requests/operation-schemas';
 import type { Direction } from '@/lib/operations/maintenance/scope';
@@ -17,10 +18,11 @@ import { basisOf, endsWithReview, previewSteps, printReview, startOptions } from
 const PASSING = ['RUN-ACTIVE', 'MAINTENANCE-HOST-DOWN'];
 const PATIENCE_S = 1800;
 
-async function idOf(host: string, { api }: Context): Promise<string> {
+async function idOf(host: string, { api, out }: Context): Promise<string> {
   const all = await api.list<{ id: string; name: string; address: string; nodeAddress?: string | null }>(
     '/hosts',
   );
+  if (!out.json) out.hosts = byNodeAddress(all);
   const named = all.filter(({ id, name }) => id === host || name === host);
   const [found, other] =
     named.length > 0 ? named : all.filter((each) => [each.address, each.nodeAddress].includes(host));

@@ -21,3 +21,14 @@ test('the messages of fields are printed, unless they repeat the error', () => {
   expect(out.describe({ code: 'INVALID', text, fields })).toBe('Not saved. (INVALID)\n  cron: Too often.');
   expect(out.describe({ code: 'INVALID', text, fields: { name: text } })).toBe('Not saved. (INVALID)');
 });
+
+test('a step names its host, and a host without a name goes by its address', () => {
+  const out = new Output(false, 'en');
+  out.hosts = [{ name: 'shared-box', address: '10.0.0.81' }];
+  const step = (en: string, host?: string): string => out.step({ en, zh: en }, host);
+  expect(step('Stop', '10.0.0.81')).toBe('Stop (shared-box)');
+  expect(step('Reach 10.0.0.81:8900', '10.0.0.81')).toBe('Reach 10.0.0.81:8900 (shared-box)');
+  expect(step('Stop', '10.0.0.82')).toBe('Stop (10.0.0.82)');
+  expect(step('Stop on 10.0.0.82', '10.0.0.82')).toBe('Stop on 10.0.0.82');
+  expect(step('Stop')).toBe('Stop');
+});

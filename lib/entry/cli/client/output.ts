@@ -1,4 +1,5 @@
 import { hideSecrets } from '@/lib/core/config/secret-values';
+import { givenName } from '@/lib/core/host-label';
 import { visible } from '@/lib/core/show';
 import type { Locale, Remedy, Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
@@ -32,6 +33,8 @@ export function aligned(rows: string[][]): string[] {
 
 /** Standard output gets the result, and standard error gets progress. With --json, the result is one JSON document. */
 export class Output {
+  /** Set by `learnHostNames`. */
+  hosts: { name: string; address: string }[] | undefined;
   private document: object | undefined;
   private indent = 2;
 
@@ -47,10 +50,16 @@ export class Output {
     return this.json ? text[this.locale] : advise(text, this.locale, this.subject);
   }
 
+  /** Returns the name of the host at an address, or else the address. */
+  host(address = ''): string {
+    return givenName(this.hosts?.find((each) => each.address === address) ?? { address });
+  }
+
   /** Returns a step's title, with its host unless the title names it. */
   step(title: Text, host: string | undefined): string {
     const text = this.t(title);
-    return host && !text.includes(host) ? `${text} (${host})` : text;
+    const name = this.host(host);
+    return name === (host ?? '') && text.includes(name) ? text : `${text} (${name})`;
   }
 
   /** Prints human-readable output only. */

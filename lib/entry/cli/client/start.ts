@@ -15,6 +15,7 @@ import type { Context } from './context';
 import { diffText } from './diff-text';
 import { EXIT, Failure } from './failure';
 import { followStart, type Outcome } from './follow';
+import { learnHostNames } from './host-names';
 import { postStart } from './interrupt';
 
 /** Without a key from the user, a random one still makes this process's own retries safe. */
@@ -121,12 +122,14 @@ export function preview({ review, dryRun }: Reviewed, context: Context): Outcome
 }
 
 /** Asks once, because every review reads the hosts. */
-export async function readReview(path: string, request: object, { api, flags }: Context): Promise<Reviewed> {
+export async function readReview(path: string, request: object, context: Context): Promise<Reviewed> {
+  const { api, flags } = context;
   if (!flags['dry-run']) return { review: await api.query<Review>(`${path}/review`, request) };
   const { review, ...dryRun } = await api.query<DryRun & { review: Review }>(`${path}/dry-run`, {
     ...request,
     review: true,
   });
+  await learnHostNames(context);
   return { review, dryRun };
 }
 

@@ -11,6 +11,7 @@ import { levelWords, verdictWords } from '@/lib/health/words';
 import { answerLines } from './answer-lines';
 import type { Context } from './context';
 import { EXIT } from './failure';
+import { learnHostNames } from './host-names';
 import { CLUSTER, type Column, rowsOf, STATE } from './lists/list';
 import { loginLines } from './login-lines';
 import { outageLines, readOutages } from './outages';
@@ -144,10 +145,12 @@ export function printNodes({ nodes, problems }: Status, { out }: Context): void 
     (restartFor
       ? { en: `restart needed for revision ${restartFor}`, zh: `修订 ${restartFor} 需重启后生效` }
       : '');
+  const hasNames = nodes.some(({ host }) => out.host(host) !== host);
   out.table([
     [
       { en: 'NODE', zh: '节点' },
       { en: 'ROLE', zh: '角色' },
+      ...(hasNames ? [{ en: 'HOST', zh: '主机' }] : []),
       { en: 'ADDRESS', zh: '地址' },
       { en: 'STATE', zh: '状态' },
       '',
@@ -155,6 +158,7 @@ export function printNodes({ nodes, problems }: Status, { out }: Context): void 
     ...nodes.map((node) => [
       node.alias,
       { en: node.role, zh: chineseRoles[node.role] ?? node.role },
+      ...(hasNames ? [out.host(node.host)] : []),
       `${node.host}:${node.port}`,
       stateWord(node),
       note(node),
@@ -193,6 +197,7 @@ async function printStatus(argument: string, context: Context): Promise<number> 
     const { nodes, ...health } = await api.get<Status>(
       `/clusters/${cluster.id}/status?fresh=${!flags.watch}`,
     );
+    await learnHostNames(context);
     printAnswers([{ ...cluster, health }], context);
     printClusters([{ ...cluster, health }], context);
     out.line('');

@@ -6,6 +6,7 @@ import { leftOutName, runNames, stepNames, warningName } from '@/lib/runs/status
 import type { ClientCommand } from '../context';
 import { EXIT } from '../failure';
 import { connectHint, droppedLines, resumeHint } from '../follow';
+import { learnHostNames } from '../host-names';
 import { openWaits } from '../waits';
 import { CLUSTER, type Column, listCommand, rowsOf, STATE, timeOf } from './list';
 
@@ -49,12 +50,19 @@ export const runs: ClientCommand = listCommand<RunSummary>({
 });
 
 /** Shows a run as it is now. Unlike `runs wait`, it succeeds even if the run has failed. */
-export const showRun: ClientCommand = async (id, { api, out }) => {
+export const showRun: ClientCommand = async (id, context) => {
+  const { api, out } = context;
   const run = await api.get<Run>(`/runs/${encodeURIComponent(id)}`);
   const steps = run.stages.flatMap((stage) => stage.steps);
   out.table(details.map(([heading, cell]) => [heading, cell(run) || '-']));
   out.line('');
-  out.table(rowsOf(stepColumns, steps));
+  await learnHostNames(context);
+  out.table(
+    rowsOf(
+      stepColumns,
+      steps.map((step) => ({ ...step, host: step.host && out.host(step.host) })),
+    ),
+  );
   const problems = [run.error, run.warning, ...steps.map(({ error }) => error)].flatMap((each) =>
     each ? out.describe(each) : [],
   );

@@ -19,7 +19,7 @@ export const hostProgress: StepPrinter = ({ out }) => {
     const rows = lanesOf(stages as StageView[], kind).flatMap(({ name, isHost, phases }) =>
       phases.map(({ key, title, status, steps }, at) => ({
         id: `${name} ${key} ${status}`,
-        label: isHost ? name : clusterName,
+        label: isHost ? out.host(name) : clusterName,
         text: `${isHost ? `[${at + 1}/${phases.length}] ` : ''}${out.t(title)}`,
         state: STATES[status],
         position: order.get(steps[0]?.key ?? '') ?? 0,
