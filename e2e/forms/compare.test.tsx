@@ -3,7 +3,8 @@ import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { CompareClusters } from '@/components/operations/configure/compare-clusters';
-import { ConfigProvider } from '@/components/operations/configure/config-provider';
+import { ConfigProvider, useConfig } from '@/components/operations/configure/config-provider';
+import { ConflictPanel } from '@/components/operations/configure/conflict-panel';
 import { ReviewDialog } from '@/components/operations/configure/review-dialog';
 import { show } from './deck';
 
@@ -24,12 +25,22 @@ const answers = {
   reviewPromotion: { clusterId: 'prod', documents, note: '', restart: 'later' },
 };
 
+function OwnEdit() {
+  const { edit, text } = useConfig();
+  return (
+    <button type="button" data-testid="own" onClick={() => edit('cluster.cfg', 'a=2')}>
+      {text('cluster.cfg')}
+    </button>
+  );
+}
+
 function open(own: string, other: string, brought: string[] = []): ReturnType<typeof show> {
   const clusters = ['test', 'prod'].map((id) => ({ id, name: id, mayEdit: true }));
   return show(
     <ConfigProvider clusterId={own} userId="u1" mayEdit>
       <CompareClusters clusters={clusters} otherId={other} isTarget={own === 'prod'} brought={brought} />
       <ReviewDialog />
+      <OwnEdit />
     </ConfigProvider>,
     answers,
   );
@@ -58,4 +69,33 @@ test('the target’s page opens its usual review once', async () => {
     { clusterId: 'prod', sourceClusterId: 'test', parameters: [{ role: 'datanode', name: 'dataSync' }] },
   ]);
   expect(router.replace).toHaveBeenCalledWith('/clusters/prod/config/compare?from=test');
+});
+
+test('a cancelled promotion leaves no draft, and keeps the user’s own', async () => {
+  open('prod', 'test');
+  await userEvent.click(await screen.findByLabelText(/dataSync/, {}, slow));
+  const own = screen.getByTestId('own');
+  for (const text of ['a=1\n', 'a=2']) {
+    await userEvent.click(screen.getByRole('button', { name: 'Review on prod' }));
+    await screen.findByText('Review the change to prod', {}, slow);
+    await userEvent.click(await screen.findByRole('button', { name: 'Cancel' }, slow));
+    await waitFor(() => expect(own.textContent).toBe(text), slow);
+    await userEvent.click(own);
+  }
+});
+
+test('a conflict shows no secret', () => {
+  const file = (token: string): string => `oauthClientSecret=Hush-0\nmetricsToken=${token}\n`;
+  const entry = { name: 'metricsToken', base: 'Hush-1', mine: 'Hush-2', theirs: 'Hush-3' };
+  const texts = { base: file(entry.base), mine: file(entry.mine), theirs: file(entry.theirs) };
+  show(
+    <ConfigProvider clusterId="prod" userId="u1" mayEdit>
+      <ConflictPanel
+        conflict={{ key: 'cluster.cfg', theirsHash: '', ...texts, merged: texts.mine, entries: [entry] }}
+      />
+    </ConfigProvider>,
+    answers,
+  );
+  expect(document.body.textContent).toContain('+ metricsToken=***');
+  expect(document.body.innerHTML).not.toContain('Hush');
 });

@@ -36,7 +36,7 @@ interface Props {
 export function ClusterDifferences({ source, target, brought }: Props): ReactNode {
   const t = useT();
   const router = useRouter();
-  const { clusterId, putUp } = useConfig();
+  const { clusterId, propose } = useConfig();
   const [ticked, setTicked] = useState(brought);
   const pair = { clusterId: target.id, sourceClusterId: source.id };
   const { data, error } = useRequest('compareConfig', pair, { staleTime: 0, refetchOnWindowFocus: true });
@@ -55,8 +55,12 @@ export function ClusterDifferences({ source, target, brought }: Props): ReactNod
         name="reviewPromotion"
         input={{ ...pair, parameters }}
         title={label}
+        keepsEdits
         done={(change) =>
-          putUp(change, t({ en: `Review the change to ${target.name}`, zh: `预览对 ${target.name} 的变更` }))
+          propose(
+            change,
+            t({ en: `Review the change to ${target.name}`, zh: `预览对 ${target.name} 的变更` }),
+          )
         }
         // The address forgets the rows, so that a reload does not open the review again.
         onArrival={
@@ -101,9 +105,10 @@ export function ClusterDifferences({ source, target, brought }: Props): ReactNod
       ))}
       <Panel title={title} actions={differences.length > 0 && action}>
         {differences.length > 0 ? (
-          <Table label={t({ en: 'Differences', zh: '差异' })} heads={heads}>
+          <Table stack label={t({ en: 'Differences', zh: '差异' })} heads={heads}>
             {differences.map((row) => (
               <Row
+                names={{ source: source.name, target: target.name }}
                 key={idOf(row)}
                 row={row}
                 isTicked={chosen.includes(row)}
@@ -126,18 +131,19 @@ export function ClusterDifferences({ source, target, brought }: Props): ReactNod
 
 interface RowProps {
   row: Difference;
+  names: Record<'source' | 'target', string>;
   isTicked: boolean;
   onTick: ((isOn: boolean) => void) | undefined;
 }
 
-function Row({ row, isTicked, onTick }: RowProps): ReactNode {
+function Row({ row, names, isTicked, onTick }: RowProps): ReactNode {
   const t = useT();
   const { kind, role, name, locked } = row;
   const scope = t(role ? roleWords[role] : kindWords[kind]);
   const shownName = <span className="wrap-anywhere font-mono text-sm">{name}</span>;
   return (
     <tr>
-      <Td>
+      <Td phone="wide">
         {role && onTick ? (
           <CheckboxField checked={isTicked} disabled={locked !== undefined} onChange={onTick}>
             {shownName} <span className="sr-only">({scope})</span>
@@ -149,7 +155,12 @@ function Row({ row, isTicked, onTick }: RowProps): ReactNode {
       </Td>
       <Td className="whitespace-nowrap">{scope}</Td>
       {(['source', 'target'] as const).map((side) => (
-        <Td key={side} className="wrap-anywhere whitespace-pre-line font-mono text-sm">
+        <Td
+          key={side}
+          phone="wide"
+          label={names[side]}
+          className="wrap-anywhere whitespace-pre-line font-mono text-sm"
+        >
           {heldLines(row, row[side])
             .map((line) => t(line))
             .join('\n')}

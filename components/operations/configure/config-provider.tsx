@@ -1,6 +1,16 @@
 'use client';
 
-import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react';
+import {
+  createContext,
+  type Dispatch,
+  type ReactNode,
+  type SetStateAction,
+  useCallback,
+  useContext,
+  useEffect,
+  useMemo,
+  useState,
+} from 'react';
 import { shownError, useRequest } from '@/components/form/use-request';
 import { useTabState } from '@/components/form/use-tab-state';
 import type { ShownError } from '@/components/ui/error-notice';
@@ -12,6 +22,7 @@ import {
   emptySession,
   replaced,
   type Session,
+  sessionOf,
   settled,
   without,
   withText,
@@ -39,7 +50,7 @@ export interface ConfigSession {
   discard: (key?: string) => void;
   update: (change: (session: Session) => Session) => void;
   reviewing: boolean;
-  /** Replaces the title of the review that `putUp` has opened. */
+  /** Replaces the title of the review that `propose` has opened. */
   reviewTitle: string | undefined;
   openReview: () => void;
   closeReview: () => void;
@@ -47,7 +58,9 @@ export interface ConfigSession {
    * Replaces the pending edits with a change and opens its review. Shows an error instead if the user has made
    * further edits since this function was created.
    */
-  putUp: (change: ConfigChange, title?: string) => Promise<void>;
+  putUp: (change: ConfigChange) => Promise<void>;
+  /** Opens the review of a change that lasts only as long as that review. The pending edits stay as they are. */
+  propose: (change: ConfigChange, title: string) => Promise<void>;
   refetch: () => void;
 }
 
@@ -79,14 +92,37 @@ interface Props {
   children: ReactNode;
 }
 
+interface Review {
+  title?: string;
+  proposed?: Session;
+}
+
+interface ReviewedSession extends Pick<ConfigSession, 'session' | 'update'> {
+  review: Review | undefined;
+  setReview: Dispatch<SetStateAction<Review | undefined>>;
+}
+
+/** While a proposal is in review, it stands in for the pending edits, and is never stored. */
+function useReviewedSession(storageKey: string): ReviewedSession {
+  const { value: pending, update: updatePending } = useTabState(storageKey, emptySession);
+  const [review, setReview] = useState<Review>();
+  const session = review?.proposed ?? pending;
+  const updateProposed = useCallback(
+    (change: (session: Session) => Session) =>
+      setReview((open) => (open?.proposed ? { ...open, proposed: change(open.proposed) } : open)),
+    [],
+  );
+  const update = review?.proposed ? updateProposed : updatePending;
+  return { session, update, review, setReview };
+}
+
 export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) {
   const storageKey = `deck-config:${userId}:${clusterId}`;
-  const { value: session, update } = useTabState(storageKey, emptySession);
-  const [review, setReview] = useState<{ title?: string | undefined }>();
+  const { session, update, review, setReview } = useReviewedSession(storageKey);
   const toast = useToast();
   const locale = useLocale();
-  const openReview = useCallback(() => setReview({}), []);
-  const closeReview = useCallback(() => setReview(undefined), []);
+  const openReview = useCallback(() => setReview((open) => open ?? {}), [setReview]);
+  const closeReview = useCallback(() => setReview(undefined), [setReview]);
   const editing = Object.keys(session.drafts).length > 0;
   const { data, error, isFetching, refetch } = useRequest(
     'getConfig',
@@ -100,7 +136,7 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
   );
 
   const putUp = useCallback(
-    async (change: ConfigChange, title?: string) => {
+    async (change: ConfigChange) => {
       // The change may be based on files newer than the ones loaded here.
       const now = await refetch();
       let isUp = false;
@@ -109,10 +145,18 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
         isUp = next !== undefined;
         return next ?? before;
       });
-      if (isUp) setReview({ title });
+      if (isUp) setReview({});
       else toast('error', pick(editedMeanwhile, locale));
     },
-    [refetch, update, session, toast, locale],
+    [refetch, update, session, toast, locale, setReview],
+  );
+
+  const propose = useCallback(
+    async (change: ConfigChange, title: string) => {
+      const now = await refetch();
+      setReview({ title, proposed: sessionOf(change, now.data?.documents ?? []) });
+    },
+    [refetch, setReview],
   );
 
   useEffect(() => {
@@ -147,6 +191,7 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
       openReview,
       closeReview,
       putUp,
+      propose,
       refetch: () => void refetch(),
     };
   }, [
@@ -162,6 +207,7 @@ export function ConfigProvider({ clusterId, userId, mayEdit, children }: Props) 
     openReview,
     closeReview,
     putUp,
+    propose,
     refetch,
   ]);
 

@@ -9,6 +9,7 @@ import { useWhen } from '@/components/ui/time';
 import type { Conflict } from '@/lib/cluster/revisions/types';
 import { kindOf, rebased } from '@/lib/core/config/edit-session';
 import { mergeTexts } from '@/lib/core/config/merge';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 import { actorName } from '@/lib/core/format/actor-name';
 import { useT } from '@/lib/core/i18n/client';
 import { diffLines } from '@/lib/runs/diff';
@@ -47,7 +48,10 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
       </Notice>
       <details className="rounded border border-line" open={entries.length === 0}>
         <summary className="px-3 py-1">{t({ en: 'What they changed', zh: '对方的修改' })}</summary>
-        <DiffView lines={diffLines(base, theirs)} label={t({ en: 'What they changed', zh: '对方的修改' })} />
+        <DiffView
+          lines={hideSecrets(diffLines(base, theirs))}
+          label={t({ en: 'What they changed', zh: '对方的修改' })}
+        />
       </details>
       {entries.length > 0 ? <Entries conflict={conflict} choices={choices} onChoose={setChoices} /> : null}
       {merged !== undefined ? (
@@ -58,7 +62,10 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
               zh: '合并结果：与对方版本的差异',
             })}
           </summary>
-          <DiffView lines={diffLines(theirs, merged)} label={t({ en: 'Merged', zh: '合并结果' })} />
+          <DiffView
+            lines={hideSecrets(diffLines(theirs, merged))}
+            label={t({ en: 'Merged', zh: '合并结果' })}
+          />
         </details>
       ) : null}
       <div className="flex flex-wrap gap-2">
@@ -100,7 +107,7 @@ function Entries({ conflict, choices, onChoose }: EntriesProps) {
       label={t({ en: 'Entries that both changed', zh: '双方都修改的条目' })}
       heads={heads}
     >
-      {conflict.entries.map(({ name, base, theirs, mine }) => (
+      {hideSecrets(conflict.entries).map(({ name, base, theirs, mine }) => (
         <tr key={name}>
           <Td className="wrap-anywhere">
             {name === '#' ? t({ en: 'comments and blank lines', zh: '注释与空行' }) : name}

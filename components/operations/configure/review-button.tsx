@@ -13,7 +13,7 @@ import { counted, type Text } from '@/lib/core/text';
 import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
 import { useConfig } from './config-provider';
 
-/** The requests that fetch a change which replaces the pending edits. */
+/** The requests that fetch a complete change. */
 type Name = 'reviewRevert' | 'reviewDriftAdoption' | 'reviewDriftRestore' | 'reviewPromotion';
 
 interface Props<N extends Name> {

@@ -119,6 +119,37 @@ test('a standalone server is compared with the controllers and data nodes, in bo
   ]);
 });
 
+const cluster = (name: string, controller: string, nodes: string): Side =>
+  side(name, 'm1 d1', { 'controller.cfg:m1': controller, 'cluster.cfg': nodes });
+const standalone = (text: string): Side => side('test', 's1', { 'dolphindb.cfg:s1': text });
+
+test.each([
+  ['dataSync=1', 'dataSync=1', '', []],
+  ['dataSync=1', '', 'dataSync=1', []],
+  ['dataSync=1', 'dataSync=1', 'dataSync=0', []],
+  ['dataSync=1', '', '', ['controller dataSync']],
+  ['', 'dataSync=1', '', ['controller dataSync']],
+  ['', '', 'dataSync=1', ['datanode dataSync']],
+  ['enableAuditLog=true', 'enableAuditLog=true', '', ['datanode enableAuditLog mixed']],
+  ['enableAuditLog=true', '', '', ['datanode enableAuditLog']],
+])(
+  'a standalone server with %j, against controllers with %j and nodes with %j',
+  (own, controller, nodes, found) => {
+    expect(rows(cluster('prod', controller, nodes), standalone(own))).toEqual(found);
+  },
+);
+
+test('dataSync counts for the data nodes if the controllers have it, and is promoted to controller.cfg', () => {
+  const synced = cluster('prod', 'dataSync=1', '');
+  const plain = cluster('prod', 'a=1\n', '');
+  expect(rows(cluster('test', 'dataSync=1', 'dataSync=1'), synced)).toEqual([]);
+  expect(rows(cluster('test', '', ''), synced)).toEqual(['controller dataSync']);
+  expect(rows(cluster('test', '', 'dataSync=1'), synced)).toEqual(['controller dataSync mixed']);
+  expect(
+    promotedDocuments(standalone('dataSync=1'), plain, [{ role: 'controller', name: 'dataSync' }]),
+  ).toMatchObject([{ key: 'controller.cfg:m1', text: 'a=1\ndataSync=1\n' }]);
+});
+
 test('the command line counts, and an unread file is named', () => {
   const a = side('test', 'm1', {});
   const b = side('prod', 'mA', { 'controller.cfg:mA': 'workerNum=2' });

@@ -2,6 +2,7 @@ import { roleWords } from '@/lib/cluster/compatibility/queries/result';
 import type { ClusterPlugins, NodePlugins } from '@/lib/cluster/plugins/view';
 import type { ConfigView } from '@/lib/cluster/revisions/types';
 import { isClusterOnly, parameter } from '@/lib/core/config/catalogue';
+import { YES } from '@/lib/core/config/same-value';
 import { hideSecrets, isSecret } from '@/lib/core/config/secret-values';
 import { groupBy } from '@/lib/core/group-by';
 import type { Remedy, Text } from '@/lib/core/text';
@@ -60,9 +61,22 @@ function heldBy<N extends { alias: string }>(
   return { source, target };
 }
 
+/** In controller.cfg, where the manual puts it, this turns on flushing for the data nodes too. */
+const SYNC = 'dataSync';
+
+const valuesOf = (name: string, role: Role, nodes: ConfiguredNode[]): string[] =>
+  nodes.flatMap((node) => (node.role === role && node.settings.get(name)?.value) || []);
+
+const controllersSync = (nodes: ConfiguredNode[]): boolean =>
+  valuesOf(SYNC, 'controller', nodes).some((value) => YES.test(value));
+
 /** Returns the role of the nodes that take a standalone server's parameter in a cluster. */
-function roleInCluster(name: string): Role | undefined {
+function roleInCluster(name: string, nodes: ConfiguredNode[]): Role | undefined {
   if (isClusterOnly(name)) return undefined;
+  if (name === SYNC)
+    return controllersSync(nodes) || valuesOf(SYNC, 'datanode', nodes).length === 0
+      ? 'controller'
+      : 'datanode';
   const files = parameter(name)?.files ?? [];
   return files.includes('controller.cfg') && !files.includes('cluster.cfg') ? 'controller' : 'datanode';
 }
@@ -82,9 +96,15 @@ function parameters(sides: Pair<Side>): Omit<Comparison, 'problems'> {
     const meaning = (node: ConfiguredNode): string | undefined =>
       meaningOf(name, given(node) ?? defaults[from.includes(node) ? 0 : 1], anonymise);
     if (NODE_ADDRESS.test(name) || !differ(nodes, meaning)) return [];
+    // Where one line does the work of both roles, it must stay while the source has it for either.
+    const servesBoth = isStandalone(sides[1].config) || (name === SYNC && role === 'controller');
+    const dropsOtherRole =
+      servesBoth &&
+      from.every((node) => given(node) === undefined) &&
+      valuesOf(name, role === 'controller' ? 'datanode' : 'controller', all[0]).length > 0;
     const obstacles: [Lock, boolean][] = [
       ['unread', isUnread(sides[0], from) || isUnread(sides[1], to)],
-      ['mixed', new Set(from.map(meaning)).size > 1],
+      ['mixed', new Set(from.map(meaning)).size > 1 || dropsOtherRole],
       ['command-line', to.some((node) => given(node) !== undefined && !node.settings.get(name)?.entry)],
       ['default', from.some((node) => given(node) === undefined) && !sharesDefault(name, servers)],
     ];
@@ -109,7 +129,8 @@ function parameters(sides: Pair<Side>): Omit<Comparison, 'problems'> {
       });
     if (!second) return [];
     return [...new Set(nodes.flat().flatMap(({ settings }) => [...settings.keys()]))]
-      .filter((name) => !isMixed || roleInCluster(name) === role)
+      .filter((name) => !isMixed || roleInCluster(name, all.flat()) === role)
+      .filter((name) => name !== SYNC || role === 'controller' || !controllersSync(all.flat()))
       .sort((a, b) => a.localeCompare(b, 'en'))
       .flatMap((name) => difference(role, name, nodes));
   });
