@@ -74,8 +74,9 @@ const widerApplies = ({ name, right, object }: RightChange): AppError =>
     en: `Revoking ${right} on ${show(object)} would have no effect, because ${name} has a wider entry that covers it.`,
     zh: `撤销 ${show(object)} 上的 ${right} 不会生效，因为 ${name} 有范围更大的权限条目。`,
     remedy: {
-      en: 'Revoke the wider entry. To exclude only this object from a grant, deny the permission on it.',
-      zh: '请撤销范围更大的条目。如果只想从授权中排除该对象，请对其禁止该权限。',
+      en: 'Revoke the wider entry, and grant the narrower ones that should stay. To exclude only this object from a grant, deny the permission on the Accounts page.',
+      zh: '请撤销范围更大的条目，再授予需要保留的权限。如果只想从授权中排除该对象，请在“账户”页对其禁止该权限。',
+      targets: ['page accounts'],
     },
   });
 
