@@ -68,6 +68,7 @@ const WHOLE_CLUSTER = ['start', 'rolling-restart', 'rebalance', 'table-backup', 
 const FIELD_FLAGS: Record<string, string> = {
   overrideReason: '--override-freeze REASON',
   startAt: '--start-at TIME',
+  sudo: '--sudo nopasswd',
   workAs: '--work-as USER',
 };
 

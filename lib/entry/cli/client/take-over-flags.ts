@@ -46,7 +46,10 @@ async function sshSecrets({
   return { password };
 }
 
-export async function loginIn(flags: Flags): Promise<WantedLogin | undefined> {
+export async function loginIn(
+  flags: Flags,
+  usualSudo: CredentialInput['sudo'] = 'none',
+): Promise<WantedLogin | undefined> {
   const { credential, 'ssh-user': user, 'work-as': workAs } = flags;
   const own = (['ssh-user', 'ssh-key', 'ssh-password-file', 'sudo', 'work-as'] as const).find(
     (flag) => flags[flag],
@@ -64,7 +67,10 @@ export async function loginIn(flags: Flags): Promise<WantedLogin | undefined> {
         en: `--${flag} must be the name of a Linux user`,
         zh: `--${flag} 须为 Linux 用户名`,
       });
-  const sudo = CredentialInput.shape.sudo.exclude(['auto']).safeParse(flags.sudo ?? 'none').data;
+  const sudo =
+    flags.sudo === undefined
+      ? usualSudo
+      : CredentialInput.shape.sudo.exclude(['auto']).safeParse(flags.sudo).data;
   if (!sudo)
     throw new UsageError({
       en: '--sudo must be none, nopasswd or password',

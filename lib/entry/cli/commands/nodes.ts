@@ -27,8 +27,8 @@ const joinHelp = {
 };
 
 const withNewHosts = ({ en, zh }: Text): Text => ({
-  en: `${en} Give a host by its name or address. If Deck does not have it yet, add the SSH options.`,
-  zh: `${zh}主机可用名称或地址指定；尚未添加到 Deck 的主机须加上 SSH 选项。`,
+  en: `${en} Give a host by its name or address. A host that is new to Deck gets the login of the cluster’s hosts, if they share one. Otherwise add the SSH options. Without --sudo, their SSH user keeps its sudo setting.`,
+  zh: `${zh}主机可用名称或地址指定；集群各主机使用同一凭据时，尚未添加到 Deck 的主机沿用该凭据，否则须加上 SSH 选项。SSH 用户与这些主机相同且未指定 --sudo 时，沿用其 sudo 设置。`,
 });
 
 const setAddress = (name: string): Command =>
@@ -113,8 +113,8 @@ export const nodeCommands: Command[] = [
         { en: 'Add two compute nodes', zh: '添加两个计算节点' },
       ],
       [
-        'deck nodes add prod 10.0.0.83 --ssh-user dolphindb --ssh-key ~/.ssh/id_ed25519',
-        { en: 'Use a host that is new to Deck', zh: '使用尚未添加到 Deck 的主机' },
+        'deck nodes add prod 10.0.0.83 --ssh-user dolphindb --ssh-key ~/.ssh/id_ed25519 --sudo nopasswd',
+        { en: 'Use a new host with a login of its own', zh: '使用登录信息不同的新主机' },
       ],
     ],
     load: async () => (await import('../client/verbs/add-nodes')).addNodes,

@@ -208,6 +208,7 @@ function rightsAdvice(
     remedy: {
       en: 'If the installation directory and this user’s resource limits (ulimit) are already set up, no action is needed. If they are not, use an SSH credential that has sudo access, with sudo’s own password if it needs one.',
       zh: '若安装目录和该用户的资源限制（ulimit）已配置好，则无需处理；否则请使用具有 sudo 权限的凭据；若 sudo 需要单独的密码，请一并填写。',
+      targets: ['field sudo'],
     },
   };
 }

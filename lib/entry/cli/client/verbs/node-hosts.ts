@@ -14,7 +14,8 @@ import type { Context } from '../context';
 import { ensureHosts } from '../ensure-hosts';
 import { EXIT, failure } from '../failure';
 import { readSecret } from '../secret-source';
-import { hostsIn, LOGIN_FLAGS, loginIn } from '../take-over-flags';
+import { hostsIn, LOGIN_FLAGS } from '../take-over-flags';
+import { givenLogin, sharedLogin } from './joining-login';
 
 export type Room = Scaling & { claims: Claims };
 
@@ -48,16 +49,27 @@ function unknownHost(word: string, { hosts }: Room): UsageError {
   });
 }
 
-/** With an SSH flag, adds the hosts to Deck, signs in and returns their ids by word. The cluster's own hosts keep their logins. */
+/** Adds new hosts to Deck, signs in and returns their ids by word. Without an SSH flag, and in the cluster, hosts keep their logins. */
 async function connect(words: string[], room: Room, context: Context): Promise<Map<string, string>> {
   const { flags } = context;
+  const hasFlag = [...loginFlags, ...hostKeyFlags].some((flag) => flags[flag]);
   const joining = [...new Set(words)].filter((word) => {
     const found = addressOf(word, room);
+    // A word without a dot or colon is more likely a mistyped name than a new address.
+    if (!hasFlag) return !found && /[.:]/.test(word);
     return !room.spec.hosts.some(({ address }) => address === found);
   });
   if (joining.length === 0) return new Map();
-  const login = await loginIn(flags);
-  const wanted = hostsIn(joining.join('\n'), flags).map((host) => ({ ...host, login }));
+  const given = await givenLogin(room, context);
+  const unknown = joining.filter((word) => !addressOf(word, room));
+  const shared = given || unknown.length === 0 ? undefined : await sharedLogin(room, context);
+  if (!hasFlag && !shared) return new Map();
+  const wanted = joining.flatMap((word) =>
+    hostsIn(word, flags).map((host) => ({
+      ...host,
+      login: unknown.includes(word) ? (given ?? shared) : given,
+    })),
+  );
   const hosts = await ensureHosts(wanted, { dryRun: flags['dry-run'], loginHint: LOGIN_FLAGS }, context);
   if (hosts.includes(undefined))
     throw new UsageError({
@@ -85,10 +97,9 @@ export async function chooseHosts(
   before: Room,
   context: Context,
 ): Promise<Chosen> {
-  const connects = [...loginFlags, ...hostKeyFlags].some((flag) => context.flags[flag]);
-  const ids = connects ? await connect(words, before, context) : undefined;
-  const room = ids?.size ? await roomOf(cluster, context) : before;
-  const addresses = words.map((word) => addressOf(ids?.get(word) ?? word, room));
+  const ids = await connect(words, before, context);
+  const room = ids.size ? await roomOf(cluster, context) : before;
+  const addresses = words.map((word) => addressOf(ids.get(word) ?? word, room));
   const targets = targetsOf(
     room,
     { hosts: [] },

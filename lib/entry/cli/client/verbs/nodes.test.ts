@@ -66,7 +66,7 @@ async function sent(
   };
   const { result, posts } = await run(command, line.split(' ').filter(Boolean), {
     flags: { confirm: 'lab', ...flags },
-    responses: { scaling, draft: { spec } },
+    responses: { scaling, hosts: [], draft: { spec } },
   });
   return posts[0] ? (posts[0][1] as { input: object }).input : result;
 }
