@@ -16,6 +16,6 @@ export const CLIENT_ACCOUNT = {
 };
 
 export const NEW_ADDRESSES = {
-  en: 'This run set new addresses for clients.',
-  zh: '该任务更新了客户端使用的地址。',
+  en: 'This run updated the list of addresses for clients.',
+  zh: '该任务更新了客户端使用的地址列表。',
 };

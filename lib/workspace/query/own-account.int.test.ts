@@ -266,7 +266,10 @@ describe('deck query', () => {
     const own = { DOLPHINDB_USER: 'eve', DOLPHINDB_PASSWORD: 'Another-4711' };
     expect((await deck([], own, 'x = "Another-4711"\ngetCurrentSessionAndUser()')).out).toContain('eve');
     expect(JSON.stringify(await lastScript())).toMatch(/"account":"eve".*•••/);
-    expect(await deck(['1'])).toMatchObject({ code: 2, err: expect.stringContaining('DOLPHINDB_PASSWORD') });
+    expect(await deck(['1'])).toMatchObject({
+      code: 2,
+      err: expect.stringMatching(/deck: This cluster.*DOLPHINDB_PASSWORD/s),
+    });
     const wrong = await deck(['1'], { ...own, DOLPHINDB_PASSWORD: 'wrong' });
     expect(wrong).toMatchObject({ code: 3, err: expect.stringContaining('QUERY-LOGIN-REJECTED') });
   });

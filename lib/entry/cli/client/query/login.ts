@@ -1,16 +1,25 @@
 import { openSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
+import { AppError } from '@/lib/core/errors';
 import { visible } from '@/lib/core/show';
 import { askHidden } from '../../hidden-prompt';
 import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
+import { EXIT, type Failure, failure } from '../failure';
 import { answerTo } from '../prompt';
 
-const missing = (): UsageError =>
-  new UsageError({
-    en: 'this cluster requires your own DolphinDB account. Set DOLPHINDB_USER and DOLPHINDB_PASSWORD, or enter them in a terminal',
-    zh: '该集群要求使用您自己的 DolphinDB 账户。请设置 DOLPHINDB_USER 和 DOLPHINDB_PASSWORD，或在终端中按提示输入',
-  });
+const missing = (): Failure =>
+  failure(
+    new AppError('QUERY-LOGIN', {
+      en: 'This cluster requires your own DolphinDB account.',
+      zh: '该集群要求使用您自己的 DolphinDB 账户。',
+      remedy: {
+        en: 'Set DOLPHINDB_USER and DOLPHINDB_PASSWORD, or enter them in a terminal.',
+        zh: '请设置 DOLPHINDB_USER 和 DOLPHINDB_PASSWORD，或在终端中按提示输入。',
+      },
+    }),
+    EXIT.usage,
+  );
 
 /** Standard input may hold the script. */
 function openTerminal(): ReadStream {
@@ -22,7 +31,7 @@ function openTerminal(): ReadStream {
   }
 }
 
-/** Returns the user's DolphinDB account, if the cluster needs it. Throws `UsageError`. */
+/** Returns the user's DolphinDB account, if the cluster needs it. Throws `Failure` or `UsageError`. */
 export async function loginFor(
   needsLogin: boolean,
   { flags, out }: Context,

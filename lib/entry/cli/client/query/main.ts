@@ -113,8 +113,16 @@ export const query: ClientCommand = async (cluster, context) => {
   const { api, flags, args = [] } = context;
   if (flags.csv && flags.json)
     throw new UsageError({ en: 'give either --csv or --json, not both', zh: '--csv 和 --json 只能指定一个' });
+  const { id } = await api.cluster(cluster).catch((error: unknown) => {
+    const isUnknown = error instanceof Failure && error.problem.code === 'NOT-FOUND';
+    if (!isUnknown || args[1] !== undefined || !/[\s(]/.test(cluster)) throw error;
+    throw new UsageError({
+      en: "give the cluster before the script: deck query CLUSTER 'SCRIPT'",
+      zh: "请在脚本前指定集群：deck query CLUSTER 'SCRIPT'",
+    });
+  });
   const script = await readScript(args[1], flags.file);
-  const path = `/clusters/${(await api.cluster(cluster)).id}/script`;
+  const path = `/clusters/${id}/script`;
   const target = await api.query<{ node: string; needsLogin: boolean }>(`${path}/check`, {
     alias: flags.node,
   });
