@@ -51,17 +51,18 @@ export function ClusterTable({
       risks: health?.risks ?? 0,
       hasCriticalRisk: health?.hasCriticalRisk ?? false,
       name: cluster.name,
+      environment: cluster.environment,
       ...rowCondition(summary),
     };
   });
   const [rows, hold] = useSteadyOrder(arrangeFleet(all, text, onlyProblems));
-  const filterLabel = t({ en: 'Filter by name or version', zh: '按名称或版本筛选' });
+  const filterLabel = t({ en: 'Filter by name, version or environment', zh: '按名称、版本或环境筛选' });
   return (
     // The first verdicts must sort the rows at once.
     <div className={layout} onPointerMove={verdicts && hold}>
       {clusters.length > 1 ? (
         <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-line border-b px-3 py-2">
-          <div className="w-full md:w-64">
+          <div className="w-full md:w-80">
             <input
               className={controlClass}
               type="search"

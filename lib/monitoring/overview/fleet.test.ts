@@ -59,6 +59,16 @@ test('one critical risk outweighs many lesser ones', () => {
   expect(arrangeFleet(fleet, '', false).map(({ name }) => name)).toEqual(['grave', 'many']);
 });
 
+test('production comes first among equally bad clusters, and the filter matches the environment', () => {
+  const fleet = [
+    { ...row('a', 6), environment: 'staging', risks: 2 },
+    { ...row('b', 6), environment: 'production', risks: 1 },
+    row('c', 5),
+  ];
+  const shown = (text) => arrangeFleet(fleet, text, false).map(({ name }) => name);
+  expect(['', 'Prod', '预发布'].map(shown)).toEqual([['c', 'b', 'a'], ['b'], ['a']]);
+});
+
 test('a standalone server has no quorum to lose', () => {
   const probed = {
     ...status([node('solo', { role: 'single' })]),

@@ -1,3 +1,4 @@
+import { type Environment, environmentWords } from '@/lib/core/cluster-environment';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { CONDITIONS, type Condition } from '@/lib/state/condition';
 
@@ -17,6 +18,7 @@ export function rowCondition(summary: StatusSummary | undefined): ClusterConditi
 export interface FleetRow extends ClusterCondition {
   name: string;
   version: string;
+  environment?: Environment | null | undefined;
   alerts: number;
   /** Of what is broken now: 0 for nothing, and higher for a worse badge. */
   severity: number;
@@ -26,11 +28,17 @@ export interface FleetRow extends ClusterCondition {
 
 const hasProblems = ({ state, severity }: FleetRow): boolean => state !== 'running' || severity > 0;
 
-/** Returns the clusters whose name or version contains every word, worst first. Equal ones keep their order. */
+const isProduction = ({ environment }: FleetRow): number => Number(environment === 'production');
+
+/** Returns the clusters whose name, version or environment contains every word, worst first. Equal ones keep their order. */
 export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyProblems: boolean): T[] {
   const words = text.normalize('NFKC').toLowerCase().split(/\s+/);
-  const matches = ({ name, version }: T): boolean =>
-    words.every((word) => `${name} ${version}`.normalize('NFKC').toLowerCase().includes(word));
+  const matches = ({ name, version, environment }: T): boolean => {
+    const shown = [name, version, ...Object.values(environment ? environmentWords[environment] : {})].join(
+      ' ',
+    );
+    return words.every((word) => shown.normalize('NFKC').toLowerCase().includes(word));
+  };
   return rows
     .filter((row) => matches(row) && (!onlyProblems || hasProblems(row)))
     .sort(
@@ -40,6 +48,7 @@ export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyPr
         b.down - a.down ||
         b.alerts - a.alerts ||
         Number(b.hasCriticalRisk) - Number(a.hasCriticalRisk) ||
+        isProduction(b) - isProduction(a) ||
         b.risks - a.risks,
     );
 }

@@ -80,6 +80,13 @@ test('the first line has the replaced values, but not every field of a new objec
   expect([remarks('viewer'), remarks(null)]).toEqual([['Role: viewer → operator'], []]);
 });
 
+test('the first line has an environment that was set for the first time', () => {
+  const details = { changes: [{ field: ['environment'], before: null, after: 'production' }] };
+  expect(auditRemarks({ action: 'cluster.environment', details }, 'en')).toEqual([
+    'Environment: none → Production',
+  ]);
+});
+
 test('a refusal names its object, the attempted action and the invalid fields', () => {
   const details = { object: 'anna', code: 'INVALID', invalid: ['isAdmin'] };
   const refused = { action: 'account.create', objectName: 'prod', details };

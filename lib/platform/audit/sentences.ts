@@ -110,8 +110,10 @@ export function auditPairs(happened: Happened, locale: Locale): Pair[] {
 /** Returns what belongs on an entry's first line after its sentence: the reason, the replaced values and a new user's role or a comment. */
 export function auditRemarks(happened: Happened, locale: Locale): string[] {
   const changes = differencesIn(happened.details ?? {});
-  // Every field of a new or deleted object differs.
-  const isEdit = changes.some(({ before }) => before !== null) && changes.some(({ after }) => after !== null);
+  // Every field of a new or deleted object differs. An environment that is set or cleared only looks like that.
+  const isEdit =
+    happened.action === 'cluster.environment' ||
+    (changes.some(({ before }) => before !== null) && changes.some(({ after }) => after !== null));
   const edits = isEdit ? changes.map((each) => labelled(changePair(each, locale), locale)) : [];
   const key = happened.action === 'user.create' ? 'role' : 'comment';
   const value = valueWords(ownWord(happened.action, key, happened.details?.[key]), locale);

@@ -15,10 +15,11 @@ function worstFirst(all: Cluster[]): Cluster[] {
   const rows = all
     .filter(({ deployed }) => deployed)
     .map((cluster) => {
-      const { name, health, attention } = cluster;
+      const { name, environment, health, attention } = cluster;
       return {
         cluster,
         name,
+        environment,
         version: '',
         severity: severityOf(health?.current),
         state: attention?.condition ?? 'unseen',
