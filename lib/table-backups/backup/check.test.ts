@@ -19,7 +19,7 @@ vi.mock('@/lib/protocols/dolphindb/table-backups', async (original) => ({
 vi.mock('@/lib/table-backups/restore-points/examine', () => ({ examineSoon }));
 vi.mock('@/lib/table-backups/restore-points/node-job', () => ({
   NodeLink: class {
-    ask = (question: () => unknown) => question();
+    ask = (question: (session: object) => unknown) => question({});
     checkBackup = async () => badChunks();
     close = vi.fn();
   },
