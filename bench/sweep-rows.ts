@@ -29,6 +29,11 @@ const ARGUMENTS: Record<string, string[]> = {
   'take-over': ['{unmanagedHost}'],
   upload: ['{packageFile}'],
 };
+/** The query parameters without which a page shows nothing. */
+const QUERIES: Record<string, string[]> = {
+  '/clusters/[clusterId]/config/revisions/compare': ['from', 'to'],
+  '/clusters/[clusterId]/data/table': ['database', 'name'],
+};
 /** These change something without taking a note. */
 const CHANGING = ['login', 'logout'];
 
@@ -61,7 +66,7 @@ function requestRow(name: string, request: AnyRequest): Row {
 const rows: Row[] = [
   ...pagesOf('.').map((page): Row => {
     const path = page.replace(/\[(\w+)\]/g, '{$1}');
-    return { kind: 'page', name: page, method: 'GET', path, fields: paramsIn(path) };
+    return { kind: 'page', name: page, method: 'GET', path, fields: QUERIES[page] ?? [] };
   }),
   ...[...allRequests].flatMap(([name, request]) => (request.operation ? [] : requestRow(name, request))),
   ...Object.entries(operations).flatMap(([name, { example }]) =>

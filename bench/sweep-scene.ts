@@ -68,7 +68,9 @@ function samplesOf(deck: Deck, file: string, data: Node): Record<string, unknown
     metrics: 'cpuUsage',
     direction: 'enter',
     on: false,
-    ports: [9500],
+    ports: '9500',
+    from: 1,
+    to: 1,
     form: 'nodes',
     page: 'security',
     kind: 'restart',
@@ -93,7 +95,7 @@ function samplesOf(deck: Deck, file: string, data: Node): Record<string, unknown
       return `${file}.log`;
     }),
     'recogniseHost address': data.host,
-    'reviewDisableAccount name': 'admin',
+    'reviewDisableAccount name': undefined,
     'downloadMonitoringFile file': 'deck-rules.yml',
     'readScreenshot name': undefined,
   };

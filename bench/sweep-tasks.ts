@@ -63,8 +63,7 @@ async function requestTask(stage: Stage, row: Row, cookie: string): Promise<Task
   const { kind, name, method, path = '', fields = [] } = row;
   const { deck } = stage;
   const input: Record<string, unknown> = {};
-  const extra = path.endsWith('/data/table') ? ['database', 'name'] : [];
-  for (const field of [...fields, ...extra].filter((each) => !path.includes(`{${each}}`)))
+  for (const field of fields.filter((each) => !path.includes(`{${each}}`)))
     input[field] = await stage.sample(field, name);
   const body = method === 'POST' ? input : undefined;
   const query = body ? '' : String(new URLSearchParams(input as Record<string, string>));
