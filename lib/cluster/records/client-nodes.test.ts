@@ -77,7 +77,7 @@ test('a program signs in once before it fails over, because its client would ret
   const { python, java, cpp, csharp } = connectionSnippets(clientNodes(cluster()));
   for (const code of [python, java, cpp, csharp]) {
     expect(code).toMatch(
-      /probe\.connect\(.*probe\.login\(.*probe\.close\(.*Cannot connect.*(highAvailability=True|true, sites)/s,
+      /probe\.connect\(.*(probe\.login\(.*probe|user\.connect\(.*user)\.close\(.*Cannot connect.*(highAvailability=True|true, sites)/s,
     );
     expect(code).not.toMatch(/probe\.connect\(.*DOLPHINDB/);
     expect(hideSecrets(code)).toBe(code);

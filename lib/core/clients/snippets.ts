@@ -72,15 +72,19 @@ const javaProbe = (https: boolean): string => `    // ${WHY_PROBE}
 
 `;
 
-/** An encrypted `login` throws in a library built without OpenSSL, which only HTTPS requires. */
+/** `connect` encrypts the password if the library has OpenSSL. An encrypted `login` would throw without it. */
 const cppProbe = (https: boolean): string => `// ${WHY_PROBE}
 static void check(const std::vector<std::string>& sites) {
     for (const auto& site : sites) {
         auto colon = site.find(':');
-        dolphindb::DBConnection probe${https ? '(true)' : ''};
-        if (!probe.connect(site.substr(0, colon), std::stoi(site.substr(colon + 1)))) continue;
-        probe.login(env("DOLPHINDB_USER"), env("DOLPHINDB_PASSWORD"), ${https});
+        std::string host = site.substr(0, colon);
+        int port = std::stoi(site.substr(colon + 1));
+        dolphindb::DBConnection probe${https ? '(true)' : ''}, user${https ? '(true)' : ''};
+        if (!probe.connect(host, port)) continue;
         probe.close();
+        if (!user.connect(host, port, env("DOLPHINDB_USER"), env("DOLPHINDB_PASSWORD")))
+            throw std::runtime_error("Cannot sign in to DolphinDB");
+        user.close();
         return;
     }
     throw std::runtime_error("Cannot connect to DolphinDB");
@@ -88,6 +92,7 @@ static void check(const std::vector<std::string>& sites) {
 
 `;
 
+/** Its encrypted `login` garbles characters outside ASCII, and its `connect` does not encrypt either. */
 const csharpProbe = (https: boolean): string => `    // ${WHY_PROBE}
     static void Check(string[] sites)
     {
@@ -96,7 +101,7 @@ const csharpProbe = (https: boolean): string => `    // ${WHY_PROBE}
             var parts = site.Split(':');
             var probe = new DBConnection(${https ? 'false, true' : ''});
             if (!probe.connect(parts[0], int.Parse(parts[1]))) continue;
-            probe.login(Env("DOLPHINDB_USER"), Env("DOLPHINDB_PASSWORD"), true);
+            probe.login(Env("DOLPHINDB_USER"), Env("DOLPHINDB_PASSWORD"), false);
             probe.close();
             return;
         }
@@ -105,9 +110,12 @@ const csharpProbe = (https: boolean): string => `    // ${WHY_PROBE}
 
 `;
 
-const python = ({ hostAndPort, sites, https }: Target): string => `# pip install dolphindb
+const python = ({ hostAndPort, sites, https }: Target): string => `# pip install "dolphindb>=3.0.4"
 import os
 import dolphindb as ddb
+
+if not os.environ.get("DOLPHINDB_USER"):
+    raise SystemExit("Set DOLPHINDB_USER")
 
 ${sites ? pythonProbe(sites, https) : ''}session = ddb.session(${https ? 'enableSSL=True' : ''})
 if not session.connect(
@@ -131,7 +139,7 @@ import com.xxdb.DBConnection;
 public class Connect {
     static String env(String name) {
         String value = System.getenv(name);
-        if (value == null) throw new IllegalStateException("Set " + name);
+        if (value == null || value.isEmpty()) throw new IllegalStateException("Set " + name);
         return value;
     }
 
@@ -160,7 +168,7 @@ const cpp = ({
 
 static std::string env(const std::string& name) {
     const char* value = std::getenv(name.c_str());
-    if (!value) throw std::runtime_error("Set " + name);
+    if (!value || !*value) throw std::runtime_error("Set " + name);
     return value;
 }
 
@@ -185,7 +193,8 @@ using dolphindb;
 class Connect
 {
     static string Env(string name) =>
-        Environment.GetEnvironmentVariable(name) ?? throw new Exception("Set " + name);
+        Environment.GetEnvironmentVariable(name) is string value && value != ""
+            ? value : throw new Exception("Set " + name);
 
 ${sites ? csharpProbe(https) : ''}    static void Main()
     {
