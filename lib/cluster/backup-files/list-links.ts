@@ -6,8 +6,8 @@ import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { errorEnding } from '@/lib/core/system-errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { askHostOnce } from './ask-host-once';
 import { chosen, type Part } from './commands';
-import { readEach } from './read-each';
 
 const LIST_MS = 120_000;
 
@@ -79,7 +79,7 @@ const linksCommand = (part: Part): string =>
 
 /** Lists the links of each part, in the order of the parts. A part that does not exist has none. */
 export const listLinks = (remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> =>
-  readEach(remote.conn, parts, linksCommand, (some) => readLinks(remote, some));
+  askHostOnce(remote.conn, parts, linksCommand, (some) => readLinks(remote, some));
 
 async function readLinks(remote: Remote, parts: Part[]): Promise<LinksOfPart[]> {
   const commands = [REAL_PATH, ...parts.map(linksCommand)];
@@ -121,7 +121,7 @@ async function resolve(remote: Remote, paths: string[]): Promise<string[]> {
 
 /** Returns the paths with every link resolved. They need not exist. */
 export const realPaths = (remote: Remote, paths: readonly string[]): Promise<string[]> =>
-  readEach(
+  askHostOnce(
     remote.conn,
     paths,
     (path) => `real ${path}`,

@@ -2,10 +2,10 @@
 import { failingOnFindErrors } from '@/lib/core/commands/find-errors';
 import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
+import { askHostOnce } from './ask-host-once';
 import { chosen, type Part } from './commands';
 import { type Remote, rowsOf } from './list-links';
 import type { LinkedItem } from './manifest';
-import { readEach } from './read-each';
 
 type Measured = Part & Pick<LinkedItem, 'linkOf'>;
 
@@ -59,7 +59,7 @@ export const measureCommand = (parts: readonly Measured[]): string =>
 
 /** Measures each part. One that does not exist is empty. Throws SSH errors, also for a fault of the disk. */
 export const measureParts = (remote: Remote, parts: readonly Measured[]): Promise<Measure[]> =>
-  readEach(remote.conn, parts, walk, async (some) => {
+  askHostOnce(remote.conn, parts, walk, async (some) => {
     const rows = await rowsOf(remote, [measureCommand(some)], 'measure the files');
     return some.map(({ path }, at) => {
       const own = rows.filter(([number]) => number === String(at + 1));

@@ -1,8 +1,9 @@
 // What a host shows of a node's metadata. Read-only.
+
+import { askHostOnce } from '@/lib/cluster/backup-files/ask-host-once';
 import { chosen, type Part } from '@/lib/cluster/backup-files/commands';
 import type { LocatedKind } from '@/lib/cluster/backup-files/kinds';
 import { type Remote, rowsOf } from '@/lib/cluster/backup-files/list-links';
-import { readEach } from '@/lib/cluster/backup-files/read-each';
 import { type Settings, volumesOf } from '@/lib/cluster/backup-files/server-items';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { REAL_PATH } from '@/lib/core/commands/directories';
@@ -26,7 +27,7 @@ export async function look<P extends Part>(remote: Remote, parts: P[], test = ''
       'for f in "$p"/* "$p"/.[!.]* "$p"/..?*; do [ -L "$f" ] || [ ! -d "$f" ] || { s=y; break; }; done; fi',
       `printf 'part\\t%s\\t%s\\t%s\\n' "$e" "$s" "$r"`,
     ].join('\n');
-  const rows = await readEach(remote.conn, parts, probe, (some) =>
+  const rows = await askHostOnce(remote.conn, parts, probe, (some) =>
     rowsOf(remote, [REAL_PATH, ...some.map(probe)], 'search for the metadata'),
   );
   return parts.map((part, at) => {

@@ -1,6 +1,6 @@
 // Keeps the record of where a node's data is. It only reads on the host.
 import 'server-only';
-import { readEach } from '@/lib/cluster/backup-files/read-each';
+import { askHostOnce } from '@/lib/cluster/backup-files/ask-host-once';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -83,7 +83,7 @@ async function confirmed(
 
 /** Runs the commands as one. A review lists a node's directories once, although its checks add different tests. */
 async function rowsFor(remote: HostContext, commands: string[], alias: string): Promise<string[][]> {
-  const outputs = await readEach(remote.conn, commands.filter(Boolean), String, async (some) => {
+  const outputs = await askHostOnce(remote.conn, commands.filter(Boolean), String, async (some) => {
     // No file's name holds two slashes in a row.
     const command = `{\n${some.join("\nprintf '\\n//NEXT\\n'\n")}\ntrue\n} 2>/dev/null`;
     return (await runCheck(remote, command, `check the files of ${alias}`)).split('\n//NEXT\n');
