@@ -7,8 +7,11 @@ import { datedDatabase, noDataNode } from '@/lib/cluster/time-partitions/read';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
-import { databaseLayout } from '@/lib/protocols/dolphindb/database-layout';
+import { readEach } from '@/lib/protocols/dolphindb/batches';
+import { type DatabaseLayout, databaseLayout } from '@/lib/protocols/dolphindb/database-layout';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { absentNodes, dataOf } from '@/lib/workspace/data/data';
 import type { DataList } from '@/lib/workspace/data/types';
 import { agesOf, lastDayOf } from './figures';
@@ -34,6 +37,17 @@ function largestFirst({ tables, empty }: DataList): TimeDatabase[] {
   return [...sized, ...empty.map((database) => ({ database, bytes: 0 }))];
 }
 
+async function layoutOf(
+  session: DdbSession,
+  { database }: TimeDatabase,
+): Promise<DatabaseLayout | undefined> {
+  if (!session.open) return undefined;
+  return databaseLayout(session, database, { timeoutMs: ASK_MS }).catch((error: unknown) => {
+    if (!isDdbError(error)) throw error;
+    return undefined;
+  });
+}
+
 /** Lists the databases with a time partition. Shares its scans with the list of tables. Throws DATA-NO-NODE. */
 export async function timeDatabases(clusterId: string): Promise<TimeDatabases> {
   const [list, cluster] = await Promise.all([dataOf(clusterId), resolveCluster(clusterId)]);
@@ -41,20 +55,18 @@ export async function timeDatabases(clusterId: string): Promise<TimeDatabases> {
   const node = running.find(({ alias }) => !list.missed.some((each) => each.node === alias)) ?? running[0];
   if (!node) throw noDataNode();
   const found: TimeDatabases = { databases: [], unread: [], missed: list.missed };
-  await onNode(node, await consoleAccount(clusterId, [node]), ASK_MS, async (session) => {
-    const deadline = performance.now() + LIST_MS;
-    for (const each of largestFirst(list)) {
-      const layout =
-        session.open && performance.now() < deadline
-          ? await databaseLayout(session, each.database, { timeoutMs: ASK_MS }).catch((error: unknown) => {
-              if (!isDdbError(error)) throw error;
-            })
-          : undefined;
-      if (!layout?.isComplete) found.unread.push(each.database);
-      else if (layout.dateLevels.length > 0)
-        found.databases.push({ ...each, retention: layout.retention, until: lastDayOf(layout.dateLevels) });
-    }
-  });
+  const all = largestFirst(list);
+  const account = await consoleAccount(clusterId, [node]);
+  // Only a shared session reads in batches.
+  const layouts = await sharingSessions(() =>
+    onNode(node, account, ASK_MS, (session) => readEach(session, all, layoutOf, { forMs: LIST_MS })),
+  );
+  for (const [at, each] of all.entries()) {
+    const layout = layouts[at];
+    if (!layout?.isComplete) found.unread.push(each.database);
+    else if (layout.dateLevels.length > 0)
+      found.databases.push({ ...each, retention: layout.retention, until: lastDayOf(layout.dateLevels) });
+  }
   return found;
 }
 
