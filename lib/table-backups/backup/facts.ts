@@ -71,21 +71,23 @@ async function selected(session: DdbSession, { selection, clusterId }: Policy) {
   const databases: { path: string; names: string[] }[] = [];
   const unsupported: string[] = [];
   const tables: ServerFacts['tables'] = [];
-  for (const entry of tree) {
-    const names = selectedTables(selection, entry);
-    const own = await readEach(
-      session,
-      names,
-      async (each, name): Promise<ServerFacts['tables'][number]> => ({
-        path: `${entry.path}/${name}`,
-        ...(await backupTraits(each, { database: entry.path, name }, options)
-          .catch(ifUntold(() => ({})))
-          .catch((error: unknown) => ({ error: rejection(error) }))),
-      }),
-    );
-    if (own.some(({ sharesChunks }) => sharesChunks)) unsupported.push(entry.path);
+  const chosen = tree.map((entry) => ({ path: entry.path, names: selectedTables(selection, entry) }));
+  // One list, so that small databases share a batch.
+  const opened = await readEach(
+    session,
+    chosen.flatMap(({ path, names }) => names.map((name) => ({ database: path, name }))),
+    async (each, table): Promise<ServerFacts['tables'][number]> => ({
+      path: `${table.database}/${table.name}`,
+      ...(await backupTraits(each, table, options)
+        .catch(ifUntold(() => ({})))
+        .catch((error: unknown) => ({ error: rejection(error) }))),
+    }),
+  );
+  for (const { path, names } of chosen) {
+    const own = opened.splice(0, names.length);
+    if (own.some(({ sharesChunks }) => sharesChunks)) unsupported.push(path);
     else if (names.length > 0) {
-      databases.push({ path: entry.path, names });
+      databases.push({ path, names });
       tables.push(...own);
     }
   }
