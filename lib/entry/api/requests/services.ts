@@ -2,6 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { PageOptions, StartOptions } from '@/lib/change-control/schemas';
 import { reviewOperation, startFromPage, startOperation } from '@/lib/change-control/start';
+import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { launchView } from '@/lib/operations/launch-commands/view';
@@ -105,8 +106,11 @@ export const services = {
   reviewAutoRestart: request({
     ...reviewing,
     input: AutoRestart,
-    run: async ({ clusterId, on }, actor) =>
-      reviewOperation({ kind: 'configure', input: await autoRestartChange(clusterId, on) }, actor),
+    // Preparing the change takes a review of its own, whose sessions serve this one too.
+    run: ({ clusterId, on }, actor) =>
+      survey(async () =>
+        reviewOperation({ kind: 'configure', input: await autoRestartChange(clusterId, on) }, actor),
+      ),
   }),
   /** A button has shown no review, so it gets one back if the change needs an answer. */
   setAutoRestartFromPage: request({
