@@ -43,10 +43,7 @@ function Card<N extends PictureNode>({ card, node }: Parts<N> & { card: HostCard
   const { address, shown, folded } = card;
   const name = useHostName()(address);
   return (
-    <section
-      aria-label={name}
-      className="@container flex flex-col overflow-hidden rounded-md border border-line bg-panel"
-    >
+    <div className="@container flex flex-col overflow-hidden rounded-md border border-line bg-panel">
       <p className="flex flex-wrap items-center gap-x-2 border-line border-b px-2.5 py-1.5">
         <Server aria-hidden className="@max-2xs:hidden size-4 shrink-0 text-muted" />
         <strong className="truncate font-semibold">{name}</strong>
@@ -84,7 +81,7 @@ function Card<N extends PictureNode>({ card, node }: Parts<N> & { card: HostCard
           )}
         </Button>
       ) : null}
-    </section>
+    </div>
   );
 }
 
