@@ -12,13 +12,11 @@ import { singleton } from '@/lib/core/singleton';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { holdsData } from '@/lib/core/topology/roles';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
-import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { singleCopyTables } from '@/lib/protocols/dolphindb/chunks';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { withFixedLimits } from '@/lib/protocols/dolphindb/overdue';
 import { scansSlowly } from '@/lib/protocols/dolphindb/scans';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import {
   countRows,
   partitionRows,
@@ -139,16 +137,15 @@ export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<
         read().then((more) => Object.assign(figures, more)),
       );
   };
-  const readFigures = async (session: DdbSession): Promise<void> => {
-    await readEach(session, [...tables.entries()], (each, [i, table]) =>
-      ask(each, i, async () => ({ schema: await tableSchema(each, table, left()) })),
-    );
-    // A count can be slow, and a late batch would lose those before it.
-    for (const [i, table] of tables.entries())
-      await ask(session, i, async () => ({ rows: await countRows(session, table, left()) }));
-  };
-  const asked = await dataNodes(clusterId);
-  await sharingSessions(() => onData(asked, (session) => withFixedLimits(() => readFigures(session))));
+  // No batches: a table that hangs would use up the time of those ahead of it.
+  await onData(await dataNodes(clusterId), (session) =>
+    withFixedLimits(async () => {
+      for (const [i, table] of tables.entries()) {
+        await ask(session, i, async () => ({ schema: await tableSchema(session, table, left()) }));
+        await ask(session, i, async () => ({ rows: await countRows(session, table, left()) }));
+      }
+    }),
+  );
   await noting(
     found,
     onClusterLeader(clusterId, async (session) => {
