@@ -6,7 +6,7 @@ import { isListedOnline } from './signs-of-life';
 
 const ATTEMPTS = 3;
 /** A query with a longer limit is too heavy to run twice at once. */
-const HEAVY_MS = 120_000;
+export const HEAVY_MS = 120_000;
 const READING_FUNCTION =
   /^(?:(?:get|is|exists|list)[A-Z]\w*|version|now|license|defs|objs|loadClusterNodesConfigs)$/;
 const READING_SCRIPT = /^(?:select |exec |schema\(|get[A-Z]\w*\()/;

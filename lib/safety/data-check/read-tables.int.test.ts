@@ -1,10 +1,19 @@
 // @needs hosts=0
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Client } from '@/e2e/simulator/testing/client';
 import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
+import * as leader from '@/lib/cluster/installations/sessions/on-leader';
+import * as opening from '@/lib/cluster/installations/sessions/open-node';
+import * as accounts from '@/lib/cluster/records/console-account';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { closeAfter } from '@/lib/core/async/closing';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import * as hosts from '@/lib/inventory/hosts/check-hosts';
+import * as status from '@/lib/monitoring/status/working-nodes';
+import { timeDatabases } from '@/lib/old-data/ages/read';
+import { db } from '@/lib/platform/db/client';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { DDB } from '@/lib/protocols/dolphindb/client';
 import { priceScript } from '@/lib/protocols/dolphindb/costs';
@@ -15,6 +24,12 @@ import { borrowSession, sharingSessions } from '@/lib/protocols/dolphindb/sessio
 import { physicalIndexes } from '@/lib/protocols/dolphindb/table-backups';
 import { countRows, tableSchema } from '@/lib/protocols/dolphindb/tables';
 import { records } from '@/lib/protocols/dolphindb/values';
+import { gatherBackupFacts } from '@/lib/table-backups/backup/facts';
+import { knownDatabases, refreshDatabases } from '@/lib/table-backups/policies/known-databases';
+import { storeCluster } from '@/lib/testing/rows';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { newPolicy } from '@/lib/testing/table-backups';
+import { figuresOf } from '@/lib/workspace/data/data';
 import { readTables, type TableReads } from './read-tables';
 
 const site = { host: '127.0.65.31', port: 8848 };
@@ -31,9 +46,9 @@ const isBatch = (script: string): boolean => script.startsWith('(');
 const damage = (name: string, script: string): string =>
   script.replace(`from loadTable("${database}", "${name}")`, `from loadTable("${database}", "lost")`);
 
+const request = { ...site, alias: 'local8848', key: 'own', timeoutMs: 20_000, verify: async () => {} };
 const withSession = <T>(work: (session: DdbSession) => Promise<T>): Promise<T> =>
   sharingSessions(async () => {
-    const request = { ...site, alias: 'local8848', key: 'own', timeoutMs: 20_000, verify: async () => {} };
     return closeAfter(await borrowSession(request), async (session) => {
       await session.login('admin', '123456');
       return work(session);
@@ -49,6 +64,7 @@ const read = (change = {}, timeoutMs = 60_000): Promise<TableReads> =>
     ),
   );
 
+withDatabase();
 beforeAll(async () => {
   const at = sandbox.install('single', {});
   writeFileSync(join(at.server, 'dolphindb.cfg'), `localSite=${site.host}:${site.port}:local8848\n`);
@@ -89,15 +105,15 @@ test.each([1, 10_000])(
 );
 
 test('each item gets the reply that it would get alone', async () => {
-  const describe = async (session: DdbSession, name: string) => [
+  const inspect = async (session: DdbSession, name: string) => [
     await physicalIndexes(session, database, {}),
     await tableSchema(session, { database, name }),
     await countRows(session, { database, name }),
   ];
   await withSession(async (session) => {
-    const batched = await readEach(session, names.slice(0, 3), describe);
+    const batched = await readEach(session, names.slice(0, 3), inspect);
     expect(sent.map(isBatch)).toEqual([true, true, true]);
-    for (const [at, each] of batched.entries()) expect(each).toEqual(await describe(session, names[at]));
+    for (const [at, each] of batched.entries()) expect(each).toEqual(await inspect(session, names[at]));
   });
 });
 
@@ -138,6 +154,20 @@ test.each([
   expect(await read({}, timeoutMs)).toMatchObject({ readable: without('t17'), errors, skipped: [] });
 });
 
+test('a table that closes the connection is the only one skipped, and hides no damage', async () => {
+  rewrite = (script) => {
+    if (!script.includes(`from loadTable("${database}", "t12")`)) return damage('t17', script);
+    const client = vi.mocked(DDB.prototype.eval).mock.contexts.at(-1) as DDB;
+    setImmediate(() => client.disconnect());
+    return 'sleep(600000)';
+  };
+  expect(await read()).toMatchObject({
+    errors: [{ subject: `${database}/t17` }],
+    skipped: [{ subject: `${database}/t12`, code: 'DDB-CLOSED' }],
+    isWhole: true,
+  });
+});
+
 test.each([') (', '1', '(1, 2, 3, 4, 5)'])(
   'a node that takes a batch for %s gets no second one',
   async (script) => {
@@ -160,4 +190,79 @@ test('no batch is begun after the time is up, unless all tables are due', async 
   };
   expect(await read()).toMatchObject({ readable: all.slice(0, 20), isWhole: false });
   expect(await read({ all: true })).toMatchObject({ readable: all, isWhole: true });
+});
+
+describe('with 25 databases', () => {
+  const dated = Array.from({ length: 24 }, (_, at) => `dfs://dated${at + 10}`);
+  const paths = [...dated, database];
+  const scriptsWith = (text: string): string[] => sent.filter((script) => script.includes(text));
+  let clusterId: string;
+
+  beforeAll(async () => {
+    const create = dated.map(
+      (path) =>
+        `database("${path}", VALUE, 2024.01.01..2024.01.31).createPartitionedTable(t, "t", "day").append!(t)`,
+    );
+    const script = ['t = table([2024.01.15] as day)', ...create, '1'].join('\n');
+    await withSession((session) => session.run(script, { timeoutMs: 60_000 }));
+    const members = [31, 32, 33].map((n) => ({ name: `P${n}`, address: `127.0.65.${n}` }));
+    ({ clusterId } = await storeCluster(defaultHaSpec(members)));
+    await newPolicy(clusterId);
+  });
+  afterAll(() =>
+    withSession((session) => session.run(dated.map((path) => `dropDatabase("${path}")`).join('\n'))),
+  );
+
+  beforeEach(() => {
+    // The one server stands for every node.
+    vi.spyOn(opening, 'openNode').mockImplementation(() => borrowSession(request));
+    vi.spyOn(accounts, 'consoleAccount').mockResolvedValue({ user: 'admin', password: '123456' });
+    vi.spyOn(status, 'workingNodes').mockResolvedValue([{ alias: 'datanode1', role: 'datanode' }]);
+    vi.spyOn(hosts, 'withHost').mockRejectedValue(new Error('no hosts'));
+  });
+
+  test('the backups page lists their tables in two calls', async () => {
+    const call = vi.spyOn(DDB.prototype, 'call');
+    expect(await refreshDatabases(clusterId)).toBe(true);
+    expect(call.mock.calls.filter(([name]) => name === 'listTables')).toEqual([]);
+    expect(scriptsWith('listTables(')).toHaveLength(2);
+    const known = await knownDatabases(clusterId);
+    expect(known?.databases.map(({ indexes = {} }) => Object.keys(indexes).sort())).toEqual([
+      ...dated.map(() => ['t']),
+      names,
+    ]);
+  });
+
+  test('the tables ahead of one whose schema hangs get their row counts', async () => {
+    rewrite = (script) => (/schema\(.*"t12"/.test(script) ? 'sleep(600000)' : script);
+    const tables = names.slice(0, 4).map((name) => ({ database, name }));
+    vi.spyOn(leader, 'onClusterLeader').mockResolvedValue(undefined);
+    const figures = figuresOf(clusterId, tables);
+    skippedMs += 6000;
+    expect((await figures).map(({ rows }) => rows)).toEqual([1, 2, undefined, undefined]);
+  });
+
+  test('their partition schemes take two calls', async () => {
+    const { databases, unread } = await timeDatabases(clusterId);
+    expect(databases.map((each) => each.database).sort()).toEqual(dated);
+    expect(new Set(databases.map(({ until }) => until))).toEqual(new Set(['2024-01-31']));
+    expect(unread).toEqual([]);
+    expect(scriptsWith('schema(database(')).toHaveLength(2);
+  });
+
+  test('a database that cannot be opened is the only one left unread', async () => {
+    rewrite = (script) =>
+      script.replace('schema(database("dfs://dated17"))', 'schema(database("dfs://lost"))');
+    const { databases, unread } = await timeDatabases(clusterId);
+    expect([databases.length, unread]).toEqual([23, ['dfs://dated17']]);
+  });
+
+  test('a backup’s review opens their 69 tables in four calls, and measures them in two for each node', async () => {
+    const { id } = await db().backupPolicy.findFirstOrThrow();
+    const cluster = await resolveCluster(clusterId);
+    const { server } = await sharingSessions(() => gatherBackupFacts(cluster, id));
+    expect(server?.databases.map(({ path }) => path)).toEqual(paths);
+    expect(server?.tables.map(({ path }) => path)).toEqual([...dated.map((path) => `${path}/t`), ...all]);
+    expect([scriptsWith('schema(loadTable(').length, scriptsWith('getTabletsMeta(').length]).toEqual([4, 6]);
+  });
 });

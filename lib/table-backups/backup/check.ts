@@ -38,7 +38,7 @@ export interface CheckedDatabase {
   newBytes: number;
 }
 
-/** With more, a batch of lists could be late, and still be reading the backup when they are repeated. */
+/** With more, a batch of lists could outlast the time limit of one. */
 const FEW_CHUNKS = 10_000;
 
 const hasRows = (listing: Listing): boolean => Array.isArray(listing) && listing.some(({ rows }) => rows > 0);
