@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors';
 import type { Status } from '@/lib/entry/api/requests/status-schemas';
@@ -9,6 +10,7 @@ import { proposePolicy } from './policies';
 import type { Wanted } from './wanted';
 
 const PATIENCE_MS = 60_000;
+const POLL_MS = 500;
 
 /** Controllers can list a removed node as stopped until they restart. */
 function withoutRemoved(status: Status, spec: Existing['spec']): Status {
@@ -26,7 +28,7 @@ async function freshStatus(
   { api }: Context,
 ): Promise<Status | undefined> {
   let fresh: Status | undefined;
-  for (const deadline = performance.now() + PATIENCE_MS; performance.now() < deadline; ) {
+  for (const deadline = performance.now() + PATIENCE_MS; performance.now() < deadline; await sleep(POLL_MS)) {
     const status = await api
       .get<Status>(`/clusters/${id}/status?fresh=true`)
       .catch((error: unknown): undefined => {
