@@ -8,6 +8,7 @@ import { pollNodes, stopOf } from '@/lib/cluster/installations/process/node-prog
 import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { afresh } from '@/lib/core/async/answers';
 import { AppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
@@ -40,7 +41,7 @@ export async function checkStopped(
   const down = nodes.filter((node) => !restarted.includes(node));
   const left = [...(await remnantsOf(ctx, down)), ...(await pendingRestarts(ctx, down))];
   // A node may have come back during these checks.
-  return left.length > 0 || (await dueOf(ctx, nodes, round)).length > 0 ? 'needed' : 'done';
+  return left.length > 0 || (await afresh(() => dueOf(ctx, nodes, round))).length > 0 ? 'needed' : 'done';
 }
 
 function notStopped({ node, unit, seen }: Remnant): AppError {

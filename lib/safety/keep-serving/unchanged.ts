@@ -6,6 +6,7 @@ import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { lastApplied } from '@/lib/cluster/revisions/store';
+import { afresh } from '@/lib/core/async/answers';
 import { quote } from '@/lib/core/commands/quote';
 import { parseToken } from '@/lib/core/consent';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
@@ -62,7 +63,8 @@ export async function isUnchanged(
   if (begun.some((step) => changesFiles(step, node)) || (await hasAcceptedChange(runId, node))) return false;
   const marks = await restartMarks(clusterId);
   if (marks.some(({ alias, since }) => alias === node.alias && Date.parse(since) > began)) return false;
-  const clock = await runCheck(await hostOf(sources.ctx, node.hostId), 'date +%s', 'read the clock');
+  const remote = await hostOf(sources.ctx, node.hostId);
+  const clock = await afresh(() => runCheck(remote, 'date +%s', 'read the clock'));
   const since = Number(clock) + 1 - (steadyNow().getTime() - began) / 1000;
   return !(await hasNewBinaries(sources, node, since)) && !(await hasEditedConfig(sources, node, since));
 }
