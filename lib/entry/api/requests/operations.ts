@@ -13,7 +13,7 @@ import type { PlanPreview } from '@/lib/runs/outline-view';
 import { jsonSchema } from '../json-schema';
 import { completedSetup, openUpgradeId, resolvedInput } from '../names/operation-input';
 import { Paging, pageList, pageOf } from '../paging';
-import { parseStrictly } from '../parse';
+import { invalidField, parseStrictly } from '../parse';
 import { type AnyRequest, type Caller, request } from '../request';
 import { Started } from '../schemas';
 import { OperationInfo, Review, ReviewedDryRun, reviewBody } from './operation-schemas';
@@ -142,10 +142,17 @@ function routesOf(kind: Kind): [string, AnyRequest][] {
           .boolean()
           .optional()
           .describe('Also return the review. A blocked one is then no error, and has no steps.'),
-        startAt: StartOptions.shape.startAt.describe('The start time that the review assumes.'),
+        startAt: StartOptions.shape.startAt.describe(
+          'The start time that the review assumes. It needs `review`.',
+        ),
       }),
       output: ReviewedDryRun,
       async run({ review, startAt, ...call }, actor) {
+        if (startAt && !review)
+          invalidField(['startAt'], {
+            en: 'Only a review uses the start time. Set review to true, or remove startAt.',
+            zh: '开始时间仅用于检查。请将 review 设为 true，或删除 startAt。',
+          });
         const asked = await resolved(kind, call, actor);
         if (!review) return (await preview(asked, actor)).dryRun;
         const found = await reviewedDryRun({ ...asked, startAt }, actor);

@@ -186,6 +186,12 @@ test('a dry run brings its review, and a blocked one is an error only without it
   expect(plain).not.toHaveProperty('review');
   const review = await ask('review');
   expect(await ask('dry-run', { review: true })).toEqual({ ...plain, review });
+  const startAt = new Date(Date.now() + 3_600_000).toISOString();
+  expect(await ask('dry-run', { review: true, startAt })).toHaveProperty('review');
+  for (const more of [{ startAt }, { startAt, review: false }])
+    await expect(ask('dry-run', more)).rejects.toMatchObject({
+      problem: { code: 'INVALID', fields: { startAt: expect.anything() } },
+    });
 
   const blocker = finding.error('V-NET-01', { en: 'The port is taken.', zh: '端口已被占用。' });
   const validate = vi.spyOn(operations.restart, 'validate').mockReturnValue([blocker]);
