@@ -9,7 +9,8 @@ import { loadedLicence } from './licence';
 import { isDataNodeReady, startNodes, stopNodes, version } from './nodes';
 import { clusterPerf } from './perf';
 import { type DdbSession, openSession } from './session';
-import { endShellsOf, openShell, runInShell, shellPage, shellVariablePage, shellVariables } from './shell';
+import { endShellsOf, openShell, runInShell, shellPage } from './shell';
+import { shellVariablePage, shellVariables } from './shell-variables';
 import { withLeader } from './with-leader';
 
 const controllers: Site[] = HOSTS.map((host) => ({ host, port: 8800 }));

@@ -26,7 +26,7 @@ test('Deck sends no query on a stored table without its mark', () => {
     'lib/protocols/dolphindb/own-queries.ts ${from}',
     'lib/protocols/dolphindb/paged-rows.ts deckRows',
     'lib/protocols/dolphindb/replicas.ts ${source}',
-    'lib/protocols/dolphindb/shell.ts ${name}',
+    'lib/protocols/dolphindb/shell-variables.ts ${name}',
   ];
   const query =
     /(?:[`'(]|^|= |\$\{verb\} )(?:select|exec|\$\{what\})[^\n]*? from (?!where |get[A-Z]\w+\(|listTables\(|defs\(|objs\()(\$\{[^}]+\}|\w+)/gm;

@@ -12,8 +12,8 @@ import {
   runInSomeShell,
   shellOutcome,
   shellPage,
-  shellVariablePage,
 } from './shell';
+import { shellVariablePage } from './shell-variables';
 
 const numbers = (count: number, from = 0) =>
   tableAnswer([['n', DdbType.int, Array.from({ length: count }, (_, i) => from + i)]]);

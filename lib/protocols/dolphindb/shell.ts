@@ -248,37 +248,14 @@ export function shellPage(id: string, owner: string, page: Page): DdbValue {
   return shell.last ? toValue(shell.last, { limit: SHELL_PAGE, ...page }) : { form: 'void' };
 }
 
-/** Returns a page of a shell's table variable without fetching the whole table; throws DDB-ERROR for anything but a plain variable name. */
-export async function shellVariablePage(
+/** Uses a shell's session, which counts as busy until `work` ends. Throws SHELL-GONE. */
+export async function inShell<T>(
   id: string,
   owner: string,
-  name: string,
-  page: Required<Page>,
-): Promise<DdbValue> {
+  work: (session: DdbSession) => Promise<T>,
+): Promise<T> {
   const shell = find(id, owner);
-  return busy(shell, () => variablePage(shell.session, name, page));
-}
-
-async function variablePage(session: DdbSession, name: string, page: Required<Page>): Promise<DdbValue> {
-  const options = { timeoutMs: 60_000 };
-  if (!/^[A-Za-z][A-Za-z0-9_]*$/.test(name)) {
-    throw new DdbError('DDB-ERROR', { en: 'This is not a valid variable name.', zh: '变量名无效。' });
-  }
-  const offset = Math.max(0, Math.trunc(page.offset));
-  const limit = Math.max(1, Math.trunc(page.limit));
-  const total = await session.run(`exec count(*) from ${name}`, options);
-  const part = await session.run(`select * from ${name} limit ${offset}, ${limit}`, {
-    ...options,
-    page: { limit },
-  });
-  const count = total.form === 'scalar' ? Number(total.value) : 0;
-  return part.form === 'table' ? { ...part, offset, total: count } : part;
-}
-
-/** Returns a shell's variables from `objs(true)`. */
-export async function shellVariables(id: string, owner: string): Promise<DdbValue> {
-  const shell = find(id, owner);
-  return busy(shell, () => shell.session.call('objs', [true], { timeoutMs: 10_000 }));
+  return busy(shell, () => work(shell.session));
 }
 
 /**

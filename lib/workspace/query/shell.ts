@@ -20,10 +20,9 @@ import {
   shellOutcome,
   shellOwners,
   shellPage,
-  shellVariablePage,
-  shellVariables,
   someShell,
 } from '@/lib/protocols/dolphindb/shell';
+import { shellVariablePage, shellVariables } from '@/lib/protocols/dolphindb/shell-variables';
 import type { DdbValue } from '@/lib/protocols/dolphindb/value';
 import { records } from '@/lib/protocols/dolphindb/values';
 import { makeRedactor } from '@/lib/protocols/ssh/redact';
