@@ -17,7 +17,8 @@ test('the table names every page, and only pages that exist', () => {
     ...[...CLUSTER_SECTIONS.flatMap(({ pages }) => pages), ...CLUSTER_ACTIONS].map(({ path }) => base + path),
     ...[...DECK_SECTIONS.flatMap(({ pages }) => pages), ...DECK_ACTIONS].map(({ path }) => path),
   ];
-  const reachedFromOthers = /\[|\/(forbidden|connections|settings|config|compare|table|ldap|oidc)$/;
+  const reachedFromOthers =
+    /\[|\/(forbidden|connections|settings|config|revisions\/compare|table|ldap|oidc)$/;
   const existing = readdirSync('app/(console)', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('/page.tsx'))
     .map((file) => `/${file.replace('/page.tsx', '')}`)

@@ -9,13 +9,7 @@ import { passwordTerm } from '@/lib/protocols/dolphindb/password-status';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
 import { outcome } from '@/lib/testing/outcome';
 import { freshDatabase, newCluster } from '@/lib/testing/runs/database';
-import {
-  accountsOf,
-  changeRight,
-  createGroup,
-  disableAccount,
-  resetAccountPassword,
-} from './accounts';
+import { accountsOf, changeRight, createGroup, disableAccount, resetAccountPassword } from './accounts';
 import { correct } from './correct-access';
 import { setLimits } from './limits';
 import { objectsOf } from './objects';
