@@ -100,7 +100,7 @@ test.each([
 test('deck runs wait outlasts an outage behind a proxy, but fails at once at a wrong address', async () => {
   outage = { from: /runs/, fault: page(502), seconds: 60 };
   expect((await deck('runs wait r1')).code).toBe(0);
-  outage = { from: /runs/, fault: cut, seconds: 60 };
+  outage = { from: /./, fault: cut, seconds: 60 };
   expect(await deck('runs wait r1')).toEqual({ code: 5, output: expect.not.stringContaining('continues') });
 });
 
