@@ -15,7 +15,8 @@ import { useSteadyOrder } from './use-steady-order';
 
 /** The columns have fixed shares and their words wrap, so that no name or cause can widen the table. */
 const layout = [
-  'wrap-anywhere **:whitespace-normal [&_table]:table-fixed min-[72rem]:[&_:is(td,th)]:px-2',
+  '[&_tbody]:wrap-anywhere [&_tbody_*]:whitespace-normal [&_table]:table-fixed',
+  'min-[72rem]:[&_:is(td,th)]:px-2 min-[72rem]:[&_th]:whitespace-normal',
   '[&_th:nth-child(1)]:w-[19%] [&_th:nth-child(3)]:w-[13%] [&_th:nth-child(4)]:w-[9%]',
   '[&_th:nth-child(5)]:w-[14%] [&_th:nth-child(6)]:w-[11%] [&_th:nth-child(7)]:w-[10%]',
 ].join(' ');
