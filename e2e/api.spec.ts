@@ -16,6 +16,7 @@ test.use({ scenario: leanCluster, shared: true });
 const DATABASE = 'dfs://months';
 const REQUIRED_QUERIES = [
   ['/logs', '?nodes=datanode1'],
+  ['/config/compare', '?sourceClusterId={clusterId}'],
   ['/months', `?database=${DATABASE}`],
 ];
 
@@ -30,10 +31,14 @@ async function clientFrom(url: string, token: string) {
   );
   const call = async (id: string, params: Record<string, string> = {}, body?: object, key?: string) => {
     const { template = '', method } = routes.find(({ operationId }) => operationId === id) ?? {};
-    const address = document.servers[0].url + template.replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '');
     const headers = { ...fresh, authorization: `Bearer ${token}`, ...(key && { 'idempotency-key': key }) };
     const [, search = ''] = REQUIRED_QUERIES.find(([part]) => template.includes(part)) ?? [];
-    const response = await fetch(url + address + search, { method, headers, body: JSON.stringify(body) });
+    const address = (template + search).replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '');
+    const response = await fetch(url + document.servers[0].url + address, {
+      method,
+      headers,
+      body: JSON.stringify(body),
+    });
     if (response.headers.get('content-type')?.startsWith('text/event-stream')) {
       await response.body?.cancel();
       return { http: response.status };
