@@ -20,7 +20,7 @@ test.each([
   const names = ['init', 'startup', 'postStart', 'pluginDir', 'moduleDir'];
   const rows = names.flatMap((name) => candidates(at, node, name)).map((path) => `${path}\t${type}\t${path}`);
   const { conn } = scriptedContext((command) => ({
-    stdout: command.startsWith('for p') ? rows.join('\n') : '',
+    stdout: command.includes('\nfor p') ? rows.join('\n') : '',
   }));
   expect(await outcome(surveyFiles(conn, at, [node]))).toBe(expected);
 });

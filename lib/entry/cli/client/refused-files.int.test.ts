@@ -29,6 +29,7 @@ const cluster = (deployed: boolean, more: object = {}): Answers => ({
   '/token': { role: 'administrator' },
   '/hosts': { items: [{ id: 'h1', name: 'h1', address: '192.0.2.1', port: 22, clusters: [] }] },
   '/requests': { items: [] },
+  '/clusters/c1/environment': { environment: null },
   '/clusters': { items: [{ id: 'c1', name: 'demo', deployed }] },
   '/clusters/c1/draft': {
     id: 'c1',
