@@ -58,7 +58,7 @@ export const stepWay = (label: Text, cluster: string, step: StepAction): Way[] =
   return command ? [{ label, command, step }] : [];
 };
 
-/** These give up the way back, so only a cluster that works is advised to run them. */
+/** These make a rollback or revert impossible, so Deck advises them only while the cluster works. */
 const FINAL = ['upgrade-finalize', 'move-finalize', 'move-directory-finalize'];
 
 /** Returns the command for an operation, or nothing while Deck would refuse it. */
