@@ -15,7 +15,7 @@ function drawn(count: number): { cards: string[]; html: string } {
       node: ({ alias }) => alias,
     }),
   );
-  return { html, cards: [...html.matchAll(/<section aria-label="(\w+)"/g)].map(([, name]) => name) };
+  return { html, cards: [...html.matchAll(/<strong[^>]*>(\w+)</g)].map(([, name]) => name) };
 }
 
 test('twelve hosts all have a card', () => {
