@@ -1,7 +1,10 @@
 // @vitest-environment happy-dom
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+import { PathnameContext } from 'next/dist/shared/lib/hooks-client-context.shared-runtime';
+import type { ReactNode } from 'react';
 import { expect, test } from 'vitest';
+import { ChangeBar } from '@/components/operations/configure/change-bar';
 import { CompareClusters } from '@/components/operations/configure/compare-clusters';
 import { ConfigProvider, useConfig } from '@/components/operations/configure/config-provider';
 import { ConflictPanel } from '@/components/operations/configure/conflict-panel';
@@ -82,6 +85,29 @@ test('a cancelled promotion leaves no draft, and keeps the user’s own', async 
     await waitFor(() => expect(own.textContent).toBe(text), slow);
     await userEvent.click(own);
   }
+});
+
+test('Compare has no way to review the user’s own draft, which the other tabs still offer', async () => {
+  const at = (page: string): ReactNode => (
+    <PathnameContext value={`/clusters/prod/config/${page}`}>
+      <ConfigProvider clusterId="prod" userId="u2" mayEdit>
+        <ChangeBar />
+        <ReviewDialog />
+        <OwnEdit />
+      </ConfigProvider>
+    </PathnameContext>
+  );
+  const { rerender } = show(at('nodes'), answers);
+  await userEvent.click(await screen.findByText('a=1', {}, slow));
+  await screen.findByRole('button', { name: 'Review' }, slow);
+  rerender(at('compare'));
+  expect(screen.queryByRole('button', { name: 'Review' })).toBeNull();
+  await userEvent.keyboard('{Control>}s{/Control}');
+  expect(screen.queryByText('Review the change')).toBeNull();
+  expect(window.dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false);
+  rerender(at('revisions/compare'));
+  await userEvent.keyboard('{Control>}s{/Control}');
+  await screen.findByText('Review the change', {}, slow);
 });
 
 test('a conflict shows no secret', () => {

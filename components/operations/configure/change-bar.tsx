@@ -1,5 +1,6 @@
 'use client';
 
+import { usePathname } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
@@ -13,7 +14,7 @@ import { introducedBy } from './review-findings';
 import { useReview } from './use-review';
 import { useUnfinished } from './use-unfinished';
 
-/** Summarises unapplied edits on every Config tab. Ctrl-S opens the review. */
+/** Summarises unapplied edits on every Config tab but Compare. Ctrl-S opens the review. */
 export function ChangeBar() {
   const t = useT();
   const config = useConfig();
@@ -23,6 +24,8 @@ export function ChangeBar() {
   const { lines, clear } = useUnfinished();
   const unfinished = Object.keys(lines).length;
   const editing = changes + unfinished > 0;
+  // Compare reviews its ticked parameters, which are no part of these edits.
+  const isShown = usePathname() !== `/clusters/${config.clusterId}/config/compare`;
 
   useEffect(() => {
     if (!editing) return;
@@ -32,7 +35,7 @@ export function ChangeBar() {
   }, [editing]);
 
   useEffect(() => {
-    if (!mayEdit) return;
+    if (!mayEdit || !isShown) return;
     const onKey = (event: KeyboardEvent) => {
       if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 's') return;
       event.preventDefault();
@@ -47,9 +50,9 @@ export function ChangeBar() {
     };
     window.addEventListener('keydown', onKey);
     return () => window.removeEventListener('keydown', onKey);
-  }, [mayEdit, openReview]);
+  }, [mayEdit, isShown, openReview]);
 
-  if (!editing) return null;
+  if (!editing || !isShown) return null;
   return (
     <section
       aria-label={t({ en: 'Pending edits', zh: '尚未应用的修改' })}
