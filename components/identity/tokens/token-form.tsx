@@ -45,8 +45,8 @@ export function TokenForm({
         label={{ en: 'Role', zh: '角色' }}
         onChange={(e) => form.set({ role: e.target.value as RoleName, runsScripts: false })}
         help={{
-          en: 'A viewer token can only read. An operator token can also start operations. An administrator token can start operations even during a change freeze.',
-          zh: '查看者令牌只读；操作员令牌还可发起操作；管理员令牌还可在冻结期内强制执行。',
+          en: 'A viewer token can only read. An operator token can also start operations. An administrator token can also override change freezes, destroy clusters and manage DolphinDB accounts. With that role on all clusters, it can change Deck’s users, credentials and settings.',
+          zh: '查看者令牌只读；操作员令牌还可发起操作；管理员令牌还可在冻结期内强制执行、销毁集群和管理 DolphinDB 账户；若对所有集群具有该角色，还可修改 Deck 的用户、凭据和设置。',
         }}
       >
         <WordOptions words={roleNames} of={roles.filter((each) => hasRole(highestRole, each))} />
