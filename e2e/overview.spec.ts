@@ -41,7 +41,7 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
   await deployed(page, clusterId);
 
   await test.step('Connect gives addresses and code, also from a link', async () => {
-    const dialog = page.getByRole('dialog', { name: 'How to connect' });
+    const dialog = page.getByRole('dialog', { name: /^How to connect to \S/ });
     await page.goto(`/clusters/${clusterId}?connect`);
     await expect(dialog.getByRole('listitem').first()).toContainText(`${hosts[0]}:8802`);
     await page.keyboard.press('Escape');

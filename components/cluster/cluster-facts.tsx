@@ -14,13 +14,14 @@ import { Fact } from './fact';
 
 interface Props {
   clusterId: string;
+  name: string;
   installDir: string;
   /** Aliases of the nodes that serve HTTPS. */
   https: string[];
 }
 
 /** The details of a cluster that rarely change. */
-export default function ClusterFacts({ clusterId, installDir, https }: Props) {
+export default function ClusterFacts({ clusterId, name, installDir, https }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const status = useLiveCluster(clusterId);
@@ -45,7 +46,9 @@ export default function ClusterFacts({ clusterId, installDir, https }: Props) {
           {t({ en: 'Connect', zh: '连接' })}
         </Button>
         {node ? <ConsoleLink clusterId={clusterId} node={node} https={https} /> : null}
-        {isConnecting ? <ConnectDialog clusterId={clusterId} onClose={() => setConnecting(false)} /> : null}
+        {isConnecting ? (
+          <ConnectDialog clusterId={clusterId} name={name} onClose={() => setConnecting(false)} />
+        ) : null}
       </Fact>
     </dl>
   );

@@ -14,6 +14,7 @@ const LinkedDialog = lazily(() => import('./linked-dialog'));
 
 interface Props {
   clusterId: string;
+  name: string;
   sections: NavSection[];
   installDir: string;
   /** Aliases of the nodes that serve HTTPS. */
@@ -24,7 +25,7 @@ interface Props {
 }
 
 /** A cluster's sections, and a second row: the open section's pages, or on Overview the cluster's details. */
-export function ClusterTabs({ clusterId, sections, installDir, https, hostIds, mayOperate }: Props) {
+export function ClusterTabs({ clusterId, name, sections, installDir, https, hostIds, mayOperate }: Props) {
   const t = useT();
   const path = usePathname();
   const base = `/clusters/${clusterId}`;
@@ -47,8 +48,14 @@ export function ClusterTabs({ clusterId, sections, installDir, https, hostIds, m
       {path.startsWith(`${base}/config/`) ? null : <PageTabs sections={sections} secondary />}
       {path === base ? (
         <>
-          <ClusterFacts clusterId={clusterId} installDir={installDir} https={https} />
-          <LinkedDialog clusterId={clusterId} https={https} hostIds={hostIds} mayOperate={mayOperate} />
+          <ClusterFacts clusterId={clusterId} name={name} installDir={installDir} https={https} />
+          <LinkedDialog
+            clusterId={clusterId}
+            name={name}
+            https={https}
+            hostIds={hostIds}
+            mayOperate={mayOperate}
+          />
         </>
       ) : null}
     </>

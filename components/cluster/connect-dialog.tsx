@@ -8,10 +8,21 @@ import { useT } from '@/lib/core/i18n/client';
 
 const ConnectPanel = lazily(() => import('./connect-panel'), <Spinner />);
 
-export function ConnectDialog({ clusterId, onClose }: { clusterId: string; onClose: () => void }): ReactNode {
+interface Props {
+  clusterId: string;
+  name: string;
+  onClose: () => void;
+}
+
+export function ConnectDialog({ clusterId, name, onClose }: Props): ReactNode {
   const t = useT();
   return (
-    <Dialog open wide onClose={onClose} title={t({ en: 'How to connect', zh: '连接方式' })}>
+    <Dialog
+      open
+      wide
+      onClose={onClose}
+      title={t({ en: `How to connect to ${name}`, zh: `${name} 的连接方式` })}
+    >
       <ConnectPanel clusterId={clusterId} />
     </Dialog>
   );

@@ -15,6 +15,7 @@ const OperateDialog = lazily(async () => ({
 
 interface Props {
   clusterId: string;
+  name: string;
   https: string[];
   hostIds: Record<string, string>;
   mayOperate: boolean;
@@ -24,7 +25,7 @@ const isOperation = (name: string | null): name is Operation => Object.hasOwn(op
 
 /** Opens what a link to Overview names: a node's details (`node`), an operation's `review`, or how to `connect`. */
 export default function LinkedDialog(props: Props) {
-  const { clusterId, mayOperate } = props;
+  const { clusterId, name, mayOperate } = props;
   const router = useRouter();
   const params = useSearchParams();
   const review = params.get('review');
@@ -40,7 +41,7 @@ export default function LinkedDialog(props: Props) {
   }, [review, alias, connect, clusterId, router]);
   if (!linked) return null;
   const close = () => setLinked(undefined);
-  if (linked.connect) return <ConnectDialog clusterId={clusterId} onClose={close} />;
+  if (linked.connect) return <ConnectDialog clusterId={clusterId} name={name} onClose={close} />;
   if (mayOperate && isOperation(linked.review))
     return (
       <OperateDialog

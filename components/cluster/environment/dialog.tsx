@@ -10,11 +10,12 @@ import { EnvironmentField } from './field';
 
 interface Props {
   clusterId: string;
+  name: string;
   environment: Environment | undefined;
   onClose: () => void;
 }
 
-export default function EnvironmentDialog({ clusterId, environment, onClose }: Props): ReactNode {
+export default function EnvironmentDialog({ clusterId, name, environment, onClose }: Props): ReactNode {
   const t = useT();
   // No value can be wrong.
   const form = useRequestForm('setEnvironment', {
@@ -25,7 +26,11 @@ export default function EnvironmentDialog({ clusterId, environment, onClose }: P
     done: onClose,
   });
   return (
-    <Dialog open onClose={onClose} title={t({ en: 'Set the environment', zh: '设置环境' })}>
+    <Dialog
+      open
+      onClose={onClose}
+      title={t({ en: `Set the environment of ${name}`, zh: `设置 ${name} 的环境` })}
+    >
       <ActionForm form={form} verb={{ en: 'Save', zh: '保存' }} onClose={onClose}>
         <EnvironmentField
           help={{

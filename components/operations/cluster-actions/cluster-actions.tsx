@@ -117,7 +117,7 @@ export function ClusterActions({ id, name, mayRemove, mayDestroy, isAdministrato
       {choice === 'remove' ? <DeleteClusterDialog id={id} name={name} onClose={close} /> : null}
       {choice === 'destroy' ? <DestroyDialog clusterId={id} kind={choice} onClose={close} /> : null}
       {choice === 'environment' ? (
-        <EnvironmentDialog clusterId={id} environment={environment} onClose={close} />
+        <EnvironmentDialog clusterId={id} name={name} environment={environment} onClose={close} />
       ) : null}
       {choice === 'rescan' ? <RescanDialog clusterId={id} onClose={close} /> : null}
       {choice === 'recover' ? <RecoverDialog clusterId={id} onClose={close} /> : null}

@@ -91,6 +91,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
               <ServerWarnings clusterId={clusterId} />
               <ClusterTabs
                 clusterId={clusterId}
+                name={cluster.name}
                 sections={navigation(user.access, await getT(), { id: clusterId, capabilities })}
                 installDir={cluster.installDir}
                 https={await httpsAliases(cluster)}

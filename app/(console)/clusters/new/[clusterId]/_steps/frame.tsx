@@ -81,7 +81,11 @@ export async function WizardFrame({ params, slug, why, shownRun, body: Body }: P
         actions={
           <>
             {role === 'administrator' ? (
-              <EnvironmentButton clusterId={clusterId} environment={cluster.environment} />
+              <EnvironmentButton
+                clusterId={clusterId}
+                name={cluster.name}
+                environment={cluster.environment}
+              />
             ) : null}
             {mayDestroy ? (
               <DestroyButton clusterId={clusterId} kind="destroy" label={destroyWords.destroy} look="quiet" />
