@@ -1,10 +1,10 @@
-import { roleWords } from '@/components/monitoring/picture/role-words';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { getT } from '@/lib/core/i18n/locale';
+import { roleWords } from '@/lib/core/topology/role-words';
 import { openDeployment } from '@/lib/operations/deploy/step-state';
 
 /** Clusters that are not fully deployed. They open in the wizard for users who may deploy. */

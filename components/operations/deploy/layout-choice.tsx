@@ -2,13 +2,13 @@
 
 import { dequal } from 'dequal/lite';
 import { useEffect, useState } from 'react';
-import { roleOrder, roleWords } from '@/components/monitoring/picture/role-words';
 import { Badge } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
 import { following } from '@/lib/core/lint/suggestion';
 import type { Locale, Text } from '@/lib/core/text';
 import { layoutsFor, withLayout } from '@/lib/core/topology/layouts';
 import { nodesOf } from '@/lib/core/topology/nodes';
+import { roleOrder, roleWords } from '@/lib/core/topology/role-words';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DraftCheck } from '@/lib/operations/deploy/check-draft';

@@ -3,7 +3,6 @@
 import { Plus, Trash2 } from 'lucide-react';
 import { type ReactNode, useId, useRef } from 'react';
 import { NumberInput } from '@/components/form/number-field';
-import { clusterRoles, roleWords } from '@/components/monitoring/picture/role-words';
 import { Button } from '@/components/ui/button';
 import { CheckboxField, FieldError, trimming } from '@/components/ui/field';
 import { useHostName } from '@/components/ui/host-names';
@@ -17,6 +16,7 @@ import { suggestNodes } from '@/lib/core/topology/change-nodes-defaults';
 import type { SpecProblem } from '@/lib/core/topology/check';
 import type { Claims } from '@/lib/core/topology/claims';
 import { renameNode } from '@/lib/core/topology/rename-node';
+import { clusterRoles, roleWords } from '@/lib/core/topology/role-words';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec, NodeSpec, Role } from '@/lib/core/topology/spec';
 

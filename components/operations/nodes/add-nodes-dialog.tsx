@@ -2,7 +2,6 @@
 
 import { NumberField, type TypedNumber } from '@/components/form/number-field';
 import { useFields } from '@/components/form/use-fields';
-import { roleWords } from '@/components/monitoring/picture/role-words';
 import { CheckboxField, FieldGroup, Options, SelectField, TextField } from '@/components/ui/field';
 import { HostName } from '@/components/ui/host-names';
 import { toggled } from '@/components/ui/toggled';
@@ -12,6 +11,7 @@ import { suggestNodes } from '@/lib/core/topology/change-nodes-defaults';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { type SizedNode, withSizedNodes } from '@/lib/core/topology/change-nodes-memory';
 import { isWorker } from '@/lib/core/topology/nodes';
+import { roleWords } from '@/lib/core/topology/role-words';
 import type { Role } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
 import { countProblem } from './field-problems';

@@ -2,7 +2,6 @@
 
 import type { ReactNode } from 'react';
 import { NumberField, typedNumber } from '@/components/form/number-field';
-import { roleWords } from '@/components/monitoring/picture/role-words';
 import { TextField } from '@/components/ui/field';
 import { HostName } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
@@ -11,6 +10,7 @@ import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { SizedNode, Sizing } from '@/lib/core/topology/change-nodes-memory';
 import { isWorker } from '@/lib/core/topology/nodes';
+import { roleWords } from '@/lib/core/topology/role-words';
 import { fieldOf, portProblem } from './field-problems';
 
 const cell = 'max-w-48 [&>input]:h-7 [&>input]:font-mono [&>input]:text-sm [&>label]:sr-only';

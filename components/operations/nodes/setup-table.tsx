@@ -2,7 +2,6 @@
 
 import { Undo2 } from 'lucide-react';
 import { NodeState } from '@/components/monitoring/overview/node-state';
-import { roleWords } from '@/components/monitoring/picture/role-words';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
@@ -13,6 +12,7 @@ import { Table, Td, Th } from '@/components/ui/table';
 import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { roleWords } from '@/lib/core/topology/role-words';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
 import { type How, HowBadge, howOf } from './change-diagram';

@@ -23,6 +23,7 @@ let dropResponses: number;
 let warning: object | undefined;
 let health: object;
 let compared: object;
+let environment: string | undefined;
 let dir: string;
 let connection: Flags;
 
@@ -32,6 +33,15 @@ const slow = {
   message: { en: 'This is slow', zh: '' },
   remedy: { en: 'Wait.', zh: '' },
 };
+
+const alertOf = (incidentId: string): object => ({
+  id: `of-${incidentId}`,
+  incidentId,
+  severity: 'warning',
+  raisedAt: '2026-01-01T00:00:00Z',
+  message: { en: 'a has restarted.', zh: '' },
+  seen: '',
+});
 
 function answer(url: string, key: unknown, body: string): object {
   if (url.includes('/config?secrets=hidden')) {
@@ -44,6 +54,8 @@ function answer(url: string, key: unknown, body: string): object {
     return { ha: true, documents };
   }
   if (url.endsWith('/clusters/c1/config/compare?sourceClusterId=c1')) return compared;
+  if (url.includes('/alerts?')) return { items: [alertOf('ended'), alertOf('lasting')], next: null };
+  if (url.includes('/incidents?')) return { items: [{ id: 'lasting' }], next: null };
   if (url.includes('/operations?')) {
     const node = { type: 'object', properties: { port: { type: 'integer' }, alias: { type: 'string' } } };
     const input = { type: 'object', properties: { add: { type: 'array', items: node } } };
@@ -55,7 +67,7 @@ function answer(url: string, key: unknown, body: string): object {
   if (url.includes('/open-items')) return { open: [] };
   if (url.endsWith('/status?fresh=true')) return { ...health, nodes: [] };
   if (!url.endsWith('/start'))
-    return { items: [{ id: 'c1', name: 'prod', deployed: true, health }], next: null };
+    return { items: [{ id: 'c1', name: 'prod', deployed: true, health, environment }], next: null };
   const { documents = [] } = JSON.parse(body).input;
   starts.push({ key, documents });
   for (const each of documents) texts[each.key] = each.text.replace(/(?<=Token=).*/, '***');
@@ -98,6 +110,7 @@ const write = (file: string, content: string | Buffer) => writeFileSync(path.joi
 
 beforeEach(async () => {
   warning = undefined;
+  environment = undefined;
   texts = { 'cluster.cfg': 'workerNum=4\n', 'agent.cfg:agent1': 'mode=agent\r\nmetricsToken=***\r\n' };
   [starts, dropResponses, dir] = [[], 0, mkdtempSync(path.join(work, 'config-'))];
   writeFileSync(path.join(work, 'token'), `\uFEFF${token}\r\n`);
@@ -144,9 +157,25 @@ test('compare exits with 0 only if it has read both clusters and found no differ
   compared = { differences: [row], problems: [], notes: [] };
   expect(await deck(line)).toMatchObject({
     code: 1,
-    output: expect.stringMatching(/datanode +workerNum +8 +a: 4\n +b: not set\n/),
+    output: expect.stringMatching(/data node +workerNum +8 +a: 4\n +b: not set\n/),
   });
   expect(JSON.parse((await deck(line, { json: true })).output)).toMatchObject(compared);
+});
+
+test('compare names a standalone server and the environments', async () => {
+  environment = 'production';
+  const held = [{ value: '8', nodes: ['a'] }];
+  const row = { kind: 'parameter', role: 'single', name: 'workerNum', source: held, target: held };
+  compared = { differences: [row], problems: [], notes: [] };
+  expect((await deck('config compare prod prod')).output).toMatch(
+    /NAME +prod \[PRODUCTION] +prod \[PRODUCTION]\nstandalone server +workerNum/,
+  );
+});
+
+test('an alert that outlasts its incident is not called open', async () => {
+  const { output } = await deck('alerts list');
+  expect(output).toMatch(/of-ended .* incident ended /);
+  expect(output).toMatch(/of-lasting .* open /);
 });
 
 test('diff with another cluster points to compare', async () => {

@@ -1,3 +1,5 @@
+import { withEnvironment } from '@/lib/core/cluster-environment';
+import { roleWords } from '@/lib/core/topology/role-words';
 import type { Comparison } from '@/lib/entry/api/requests/config-compare';
 import { type Held, heldLines, kindWords, noDifferences } from '@/lib/operations/configure/compare/words';
 import type { Context } from './context';
@@ -14,12 +16,13 @@ export async function compare(first: string, { api, out, args = [] }: Context): 
     const left = lines(row.source);
     const right = lines(row.target);
     return (left.length > right.length ? left : right).map((_, at) => [
-      ...(at === 0 ? [row.role ?? kindWords[row.kind], row.name] : ['', '']),
+      ...(at === 0 ? [row.role ? roleWords[row.role] : kindWords[row.kind], row.name] : ['', '']),
       left[at] ?? '',
       right[at] ?? '',
     ]);
   });
-  const heads = [{ en: 'WHAT', zh: '类别' }, { en: 'NAME', zh: '名称' }, a.name, b.name];
+  const clusters = [a, b].map(({ name, environment }) => withEnvironment(name, environment));
+  const heads = [{ en: 'WHAT', zh: '类别' }, { en: 'NAME', zh: '名称' }, ...clusters];
   if (rows.length > 0) out.table([heads, ...rows]);
   else if (problems.length === 0) out.line(noDifferences);
   for (const text of [...problems, ...notes]) out.progress(text);

@@ -7,14 +7,15 @@ import type { ClientCommand } from '../context';
 import { EXIT } from '../failure';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';
 
-function stateOf({ clearedAt, acknowledgedAt }: Alert): Text {
+type Row = Alert & Pick<Cluster, 'environment'> & { clusterName: string | null; incidentEnded?: true };
+
+function stateOf({ clearedAt, incidentEnded, acknowledgedAt }: Row): Text {
   if (clearedAt) return { en: 'resolved', zh: '已恢复' };
+  if (incidentEnded) return { en: 'incident ended', zh: '事件已结束' };
   return acknowledgedAt ? { en: 'acknowledged', zh: '已确认' } : { en: 'open', zh: '未恢复' };
 }
 
-export const alerts: ClientCommand = listCommand<
-  Alert & { clusterName: string | null } & Pick<Cluster, 'environment'>
->({
+export const alerts: ClientCommand = listCommand<Row>({
   key: 'alerts',
   async read({ api, cluster, all, most }) {
     const found = await api.list<Alert>(
@@ -23,9 +24,16 @@ export const alerts: ClientCommand = listCommand<
       most,
     );
     const clusters = cluster ? [cluster] : await api.list<Cluster>('/clusters');
-    return found.map((alert) => {
+    // The record of a restart or of a log line stays open after its incident has ended.
+    const filed = found.filter(({ clearedAt, incidentId }) => incidentId && !clearedAt);
+    const open =
+      filed.length > 0
+        ? await api.list<{ id: string }>('/incidents', { clusterId: cluster?.id, open: 'true' })
+        : [];
+    const ended = new Set(filed.filter(({ incidentId }) => !open.some(({ id }) => id === incidentId)));
+    return found.map((alert): Row => {
       const { name = null, environment } = clusters.find(({ id }) => id === alert.clusterId) ?? {};
-      return { ...alert, clusterName: name, environment };
+      return { ...alert, clusterName: name, environment, ...(ended.has(alert) && { incidentEnded: true }) };
     });
   },
   columns: [

@@ -1,5 +1,5 @@
 import type { Text } from '@/lib/core/text';
-import type { Role } from '@/lib/core/topology/spec';
+import type { Role } from './spec';
 
 export const roleWords: Record<Role, Text> = {
   controller: { en: 'controller', zh: '控制节点' },
