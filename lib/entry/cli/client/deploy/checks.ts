@@ -8,6 +8,7 @@ import { severityWords } from '../../report';
 import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
 import { EXIT, Failure, failure } from '../failure';
+import { learnHostNames } from '../host-names';
 import type { Wanted } from './wanted';
 
 /** The check of the hosts reports it too, and can fix it. */
@@ -78,10 +79,11 @@ export async function checkAndFix(clusterId: string, context: Context): Promise<
     (await api.query<PreCheckReport>(`/clusters/${clusterId}/pre-check`)).findings;
   out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
   const findings = await check();
+  await learnHostNames(context);
   const fixes = new Map(
     findings
       .filter(({ fix, host }) => flags.fix && fix && host)
-      .map(({ host, fix }) => [`${host}: ${fix}`, { address: host, fix }]),
+      .map(({ host, fix }) => [`${out.host(host)}: ${fix}`, { address: host, fix }]),
   );
   for (const [label, body] of fixes) {
     out.progress({ en: `Fixing ${label}`, zh: `正在修复 ${label}` });
@@ -101,7 +103,7 @@ export async function preCheck(clusterId: string, context: Context): Promise<str
   const errors = findings.filter(
     ({ severity, rule }) => severity === 'error' && !flags.accept?.includes(rule),
   );
-  const where = ({ host = '', fix }: Finding): string => (fix ? `${host} [--fix]` : host);
+  const where = ({ host, fix }: Finding): string => out.host(host) + (fix ? ' [--fix]' : '');
   const others = findings.filter((each) => each.severity !== 'info' && !errors.includes(each));
   // The run's review repeats the hosts' warnings with their remedies.
   for (const line of linesOf(
@@ -111,7 +113,7 @@ export async function preCheck(clusterId: string, context: Context): Promise<str
   ))
     out.progress(line);
   const lasting = others.filter(({ rule }) => rule === BACKUP_DIRECTORY);
-  if (errors.length === 0) return linesOf(lasting, ({ host = '' }) => host, context);
+  if (errors.length === 0) return linesOf(lasting, ({ host }) => out.host(host), context);
   const error = new AppError('DEPLOY-HOSTS-NOT-READY', {
     en: 'The hosts are not ready, so the deployment has not started.',
     zh: '主机尚未就绪，部署未开始。',
