@@ -15,6 +15,7 @@ import {
   runningIn,
   scanProcesses,
 } from '@/lib/cluster/installations/process/processes';
+import type { Running } from '@/lib/cluster/installations/process/running-nodes';
 import {
   type Before,
   collectEvidence,
@@ -34,7 +35,6 @@ import type { ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 import { offline } from './await-agents';
 import { isServing } from './in-service';
-import type { Running } from './running';
 import { startRefusal } from './start-refusal';
 
 /** Consecutive polls in which a node's process must be missing before it counts as exited. */

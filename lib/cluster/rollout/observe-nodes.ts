@@ -1,6 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { answers } from '@/lib/cluster/installations/process/node-watch';
+import type { Running } from '@/lib/cluster/installations/process/running-nodes';
 import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -15,7 +16,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import type { NodeObserver, ObservedNodes } from '@/lib/runs/watch';
 import { hostsSkippedBy } from './note-skipped';
 import { nodesOfSteps } from './plan-position';
-import { type Running, runningOf } from './running';
+import { runningOf } from './running';
 
 const HOSTS_AT_ONCE = 20;
 

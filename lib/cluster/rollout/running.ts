@@ -1,32 +1,19 @@
 import type { NewProgramsArgs } from '@/lib/cluster/installations/args';
-import { oneOfEach } from '@/lib/cluster/installations/paths';
-import { findNode } from '@/lib/cluster/installations/process/process-scan';
-import { processesOf, type RunningProcess } from '@/lib/cluster/installations/process/processes';
 import { startedSince } from '@/lib/cluster/installations/process/restart-check';
+import { type Running, runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { isReplaced } from '@/lib/cluster/installations/replacement-state';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { groupBy } from '@/lib/core/group-by';
 import type { ActionContext } from '@/lib/runs/action';
 import type { RoundArgs } from './args';
 
-export interface Running {
-  node: NodeArgs;
-  process: RunningProcess;
-}
-
 /** Returns the nodes whose processes are running. */
 export async function runningOf(ctx: ActionContext, nodes: NodeArgs[]): Promise<Running[]> {
-  const found = await Promise.all(
-    oneOfEach(nodes).map(async (at) => {
-      const own = nodes.filter((node) => node.hostId === at.hostId && node.dir === at.dir);
-      const processes = await processesOf(await hostOf(ctx, at.hostId), at, own);
-      return own.flatMap((node): Running[] => {
-        const process = findNode(processes, node);
-        return process ? [{ node, process }] : [];
-      });
-    }),
+  const found = [...groupBy(nodes, ({ hostId, dir }) => `${hostId} ${dir}`).values()].map(async (own) =>
+    runningNodes(await hostOf(ctx, own[0].hostId), [{ ...own[0], nodes: own }]),
   );
-  return found.flat();
+  return (await Promise.all(found)).flat();
 }
 
 /** Returns the nodes that still have to stop: running, and not yet restarted in this round. */

@@ -1,5 +1,6 @@
 import type { LedNodesArgs } from '@/lib/cluster/installations/args';
 import { pollNodes } from '@/lib/cluster/installations/process/node-progress';
+import type { Running } from '@/lib/cluster/installations/process/running-nodes';
 import { collectEvidence } from '@/lib/cluster/installations/process/start-failure';
 import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
 import { hostOf } from '@/lib/cluster/installations/remote';
@@ -16,7 +17,7 @@ import { StopNodesArgs } from './args';
 import { betweenStarts } from './between-starts';
 import { withRoundSince } from './plan-time';
 import { askedAgain, stillOpen } from './round-steps';
-import { type Running, runningOf } from './running';
+import { runningOf } from './running';
 import { stopNodesPreflight } from './stop-preflight';
 import { checkStopped, finishStop } from './stop-remnants';
 

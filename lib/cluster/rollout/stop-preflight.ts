@@ -23,6 +23,7 @@ import { serviceOf } from '@/lib/cluster/installations/process/compose';
 import { answers } from '@/lib/cluster/installations/process/node-watch';
 import { isRole } from '@/lib/cluster/installations/process/process-scan';
 import { portOwners, processesOf, processOf } from '@/lib/cluster/installations/process/processes';
+import type { Running } from '@/lib/cluster/installations/process/running-nodes';
 import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import type { LaunchDecision } from '@/lib/cluster/records/launch-decision';
@@ -35,7 +36,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import type { StopNodesArgs } from './args';
 import { bystanderPreflight } from './bystander-preflight';
 import { stepsBefore, stoppedBy } from './plan-position';
-import { type Running, runningOf } from './running';
+import { runningOf } from './running';
 import { restartOutlook } from './start-preflight';
 import { timeZonePreflight } from './zone-preflight';
 

@@ -1,6 +1,5 @@
 import 'server-only';
-import { findNode } from '@/lib/cluster/installations/process/process-scan';
-import { processesOf } from '@/lib/cluster/installations/process/processes';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
@@ -42,18 +41,13 @@ async function readProcesses(
   conn: HostConnection,
   own: ResolvedInstallation[],
 ): Promise<Pick<HostEvidence, 'ages' | 'halted'>> {
-  const halted: string[] = [];
-  const ages = new Map<string, number>();
   try {
-    for (const at of own) {
-      const processes = await processesOf({ conn, signal: AbortSignal.timeout(CHECK_MS) }, at, at.nodes);
-      for (const node of nodesIn(at)) {
-        const process = findNode(processes, node);
-        if (process) ages.set(node.alias, process.ageMs);
-        if (process?.halted) halted.push(node.alias);
-      }
-    }
-    return { ages, halted };
+    const installations = own.map((at) => ({ ...at, nodes: nodesIn(at) }));
+    const running = await runningNodes({ conn, signal: AbortSignal.timeout(CHECK_MS) }, installations);
+    return {
+      ages: new Map(running.map(({ node, process }) => [node.alias, process.ageMs])),
+      halted: running.flatMap(({ node, process }) => (process.halted ? node.alias : [])),
+    };
   } catch (error) {
     if (!isAppError(error)) throw error;
     return {};

@@ -1,4 +1,5 @@
 import 'server-only';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import type { Destroyed } from '@/lib/cluster/records/destroyed';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -28,7 +29,6 @@ import type { Listed } from './listed';
 import { asideIn, records, script } from './on-host';
 import { destroyPolicy } from './policy';
 import { destroyedRecord, formerCluster, recordStage, strandedRecord } from './record';
-import { runningNodes } from './running-nodes';
 import { sitesOf } from './sites';
 import { placeTaken, takenFindings } from './taken';
 

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { removeContainer } from '@/lib/cluster/installations/containers/held-files';
 import { composeError, readProject, servicesOf } from '@/lib/cluster/installations/containers/project';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { Site } from '@/lib/cluster/storage/own-names';
@@ -14,7 +15,6 @@ import type { HostContext } from '@/lib/runs/action';
 import { notWritable, stillRuns } from './findings';
 import { asideIn, records, script } from './on-host';
 import { changeRoots, destroyedRecord } from './record';
-import { runningNodes } from './running-nodes';
 import { needsRoot, ownSites, survey } from './survey';
 import type { Item } from './walk';
 

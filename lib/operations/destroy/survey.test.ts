@@ -21,7 +21,7 @@ vi.mock('@/lib/platform/db/client', () => ({
 }));
 vi.mock('@/lib/safety/deletion/find-uses', () => ({ findUses }));
 vi.mock('@/lib/safety/deletion/known-paths', () => ({ backupsOn, sameServer: async () => ['h'] }));
-vi.mock('./running-nodes', () => ({ runningNodes: async () => [] }));
+vi.mock('@/lib/cluster/installations/process/running-nodes', () => ({ runningNodes: async () => [] }));
 
 const DATA = 'volume/CHUNKS/prices';
 const unused = { uses: [], doubts: [], isCutShort: false };

@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import { readProject, servicesOf } from '@/lib/cluster/installations/containers/project';
 import { inspectDirectory } from '@/lib/cluster/installations/marker';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type OwnNames, ownNames, type Site, USUAL_PROGRAMS } from '@/lib/cluster/storage/own-names';
@@ -20,7 +21,6 @@ import { shippedFiles } from '../custom-files/shipped';
 import { notInspected } from './findings';
 import { changedCopiesCommands } from './old-copies';
 import { lister, mountPoints, records } from './on-host';
-import { runningNodes } from './running-nodes';
 import { type Item, isFixed, type Place, type Reason, spentLinks, type Terrain, walk } from './walk';
 
 export const needsRoot = (sites: Site[]): boolean => sites.some(({ project }) => project);
@@ -189,7 +189,7 @@ export async function survey(ctx: HostContext, hostId: string, sites: Site[]): P
   const { uses, doubts, isCutShort } = await findUses(ctx, {
     hostId,
     dirs: [...new Set([...roots, ...binaries.map(real)])],
-    except: { aliases: 'all', pids: running.map(({ pid }) => pid) },
+    except: { aliases: 'all', pids: running.map(({ process }) => process.pid) },
     isReversible: true,
   });
   if (doubts[0]) throw notInspected(doubts[0]);

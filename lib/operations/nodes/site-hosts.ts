@@ -2,8 +2,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { describeOwner } from '@/lib/cluster/installations/process/port-scan';
-import { findNode } from '@/lib/cluster/installations/process/process-scan';
-import { portOwners, processesOf } from '@/lib/cluster/installations/process/processes';
+import { portOwners } from '@/lib/cluster/installations/process/processes';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -141,11 +141,8 @@ async function portFindings(
 ): Promise<Finding[]> {
   const ctx = { conn, signal: AbortSignal.timeout(4 * CHECK_MS) };
   // The cluster's own nodes give their ports up when they stop.
-  const own: number[] = [];
-  for (const at of installations.filter((each) => each.hostId === hostId)) {
-    const processes = await processesOf(ctx, at, at.nodes);
-    own.push(...nodesIn(at).flatMap((node) => (findNode(processes, node) ? node.port : [])));
-  }
+  const here = installations.flatMap((at) => (at.hostId === hostId ? { ...at, nodes: nodesIn(at) } : []));
+  const own = (await runningNodes(ctx, here)).map(({ node }) => node.port);
   const owners = await portOwners(ctx, ports);
   const taken = ports.flatMap((port) =>
     own.includes(port) ? [] : (owners.find((each) => each.port === port) ?? []),

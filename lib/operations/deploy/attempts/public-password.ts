@@ -2,10 +2,10 @@
 import 'server-only';
 import pMap from 'p-map';
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
-import { runningNodes } from '@/lib/operations/destroy/running-nodes';
 import { ownSites } from '@/lib/operations/destroy/survey';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

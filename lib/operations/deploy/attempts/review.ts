@@ -1,6 +1,7 @@
 // What the review of a corrected deployment finds and asks.
 import 'server-only';
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/finding';
@@ -11,7 +12,6 @@ import { notWritable } from '@/lib/operations/destroy/findings';
 import { inspectHosts } from '@/lib/operations/destroy/inspect';
 import type { ListedPath } from '@/lib/operations/destroy/listed';
 import { asideIn } from '@/lib/operations/destroy/on-host';
-import { runningNodes } from '@/lib/operations/destroy/running-nodes';
 import { closedDirectories } from '@/lib/operations/destroy/set-aside';
 import { ownSites, survey } from '@/lib/operations/destroy/survey';
 import { unitsOf } from '@/lib/operations/destroy/units';
