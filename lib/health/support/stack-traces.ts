@@ -1,5 +1,5 @@
 import 'server-only';
-import { execWhole, isNoRoot } from '@/lib/cluster/installations/remote';
+import { execWhole, preferringRoot } from '@/lib/cluster/installations/remote';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodesByAlias, type ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { onHost } from '@/lib/cluster/revisions/read-files';
@@ -39,15 +39,8 @@ async function capture(
 ): Promise<Stored> {
   const process = await surveyNode({ conn, signal: AbortSignal.timeout(TIMEOUT_MS) }, node);
   if (!process) throw noProcess(node);
-  const run = (root: boolean) =>
-    execWhole(conn, traceCommand({ ...process, hangs }), {
-      timeoutMs: TIMEOUT_MS,
-      root,
-      label: 'take a stack trace',
-    });
-  const { stdout } = await run(true).catch((error: unknown) =>
-    isNoRoot(error) ? run(false) : Promise.reject(error),
-  );
+  const options = { timeoutMs: TIMEOUT_MS, label: 'take a stack trace' };
+  const { stdout } = await execWhole(preferringRoot(conn), traceCommand({ ...process, hangs }), options);
   const trace = parseTrace(stdout);
   // pstack and gstack print string arguments, which can hold any part of a script.
   const bare = trace.text.replace(/^(#\d+ [^"\n]*)".*"/gm, '$1"***"');

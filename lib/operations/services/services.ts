@@ -8,31 +8,23 @@ import {
   type ServiceState,
   servicesCommand,
 } from '@/lib/cluster/installations/process/systemd-host';
-import { isNoRoot } from '@/lib/cluster/installations/remote';
+import { preferringRoot } from '@/lib/cluster/installations/remote';
 import { agentsOf, controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { groupBy } from '@/lib/core/group-by';
 import { publicError } from '@/lib/core/http/http';
-import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { hasUnwrittenList } from '@/lib/safety/next-start/guard-list-job';
 import type { ServicesHost } from './view';
 
-const checkMs = 15_000;
-
-async function inspectAs(conn: HostConnection, command: string): Promise<string> {
-  const options = { timeoutMs: checkMs, readOnly: true, label: 'inspect services' };
-  try {
-    return (await conn.exec(command, { ...options, root: true })).stdout;
-  } catch (error) {
-    if (!isNoRoot(error)) throw error;
-    return (await conn.exec(command, options)).stdout;
-  }
-}
+const READING = { timeoutMs: 15_000, readOnly: true, label: 'inspect services' };
 
 const servicesOn = (hostId: string, nodes: NodeArgs[], data?: ClusterData): Promise<HostServices> =>
-  onHost(hostId, async (conn) => parseServices(await inspectAs(conn, servicesCommand(nodes)), nodes, data));
+  onHost(hostId, async (conn) => {
+    const { stdout } = await preferringRoot(conn).exec(servicesCommand(nodes), READING);
+    return parseServices(stdout, nodes, data);
+  });
 
 /** Returns the controllers and then the agents that a unit can run. */
 export function serviceNodes(cluster: Pick<ResolvedCluster, 'installations'>): NodeArgs[] {
