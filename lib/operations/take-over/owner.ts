@@ -1,4 +1,4 @@
-import { Marker } from '@/lib/cluster/installations/marker';
+import { readMarker } from '@/lib/cluster/installations/marker';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
@@ -30,15 +30,6 @@ export interface Owner {
   findings: Finding[];
 }
 
-/** Returns the cluster that an installation belongs to, according to its Deck marker. */
-function readMarker(text: string | undefined): Marker['cluster'][] {
-  try {
-    return [Marker.parse(JSON.parse(text ?? '')).cluster];
-  } catch {
-    return [];
-  }
-}
-
 /** A cluster that this Deck removed some time ago may since have been taken over by another Deck. */
 export function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
@@ -65,7 +56,7 @@ const lost = finding.info('TAKE-LOST', {
 function damagedMarkers({ installations }: FoundCluster): Finding[] {
   const damaged = installations.filter(({ host, at }) => {
     const text = host.files[markerOf(at)];
-    return text !== undefined && readMarker(text).length === 0;
+    return text !== undefined && !readMarker(text);
   });
   if (damaged.length === 0) return [];
   return [
@@ -118,7 +109,9 @@ export function ownerOf(
   clusters: readonly Known[],
   justRemoved: readonly string[] = [],
 ): Owner {
-  const markers = cluster.installations.flatMap(({ host, at }) => readMarker(host.files[markerOf(at)]));
+  const markers = cluster.installations.flatMap(
+    ({ host, at }) => readMarker(host.files[markerOf(at)] ?? '')?.cluster ?? [],
+  );
   const ids = [...new Set(markers.map(({ id }) => id))];
   const here = clusters.find(({ id, deployedAt, installations }) =>
     cluster.installations.some(

@@ -1,7 +1,7 @@
 import 'server-only';
 import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
 import { linksCommand, parseLinks } from '@/lib/cluster/installations/links';
-import { Marker } from '@/lib/cluster/installations/marker';
+import { readMarker } from '@/lib/cluster/installations/marker';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { toAppError } from '@/lib/core/errors';
@@ -21,15 +21,11 @@ import { type Inspection, inspectCommand, parseInspection } from './inspect-inst
 
 const CHECK_MS = 60_000;
 
-function recordedOf(text: string | undefined): InstallationFacts['recorded'] {
-  try {
-    const { cluster, package: pack } = Marker.parse(JSON.parse(text ?? ''));
-    if (!pack) return undefined;
-    const { version, variant, binarySha256 } = pack;
-    return { clusterId: cluster.id, version, variant, binarySha256 };
-  } catch {
-    return undefined;
-  }
+function recordedOf(text = ''): InstallationFacts['recorded'] {
+  const marker = readMarker(text);
+  if (!marker?.package) return undefined;
+  const { version, variant, binarySha256 } = marker.package;
+  return { clusterId: marker.cluster.id, version, variant, binarySha256 };
 }
 
 type LicencePart = Pick<InstallationFacts, 'licenceVersion' | 'licenceExpires' | 'licenceSha256'>;
