@@ -33,9 +33,9 @@ export const TOOLS = [
   'ufw',
 ] as const;
 
-const MARK = '@@deck';
+const MARK = '@@deck ';
 
-const section = (name: string, command: string) => `echo '${MARK} ${name}'\n${command}`;
+const section = (name: string, command: string) => `echo '${MARK}${name}'\n${command}`;
 
 /** Only root sees the rules of nft and iptables; a filter counts as active when it can drop or reject. */
 export const FIREWALLS = [
@@ -115,10 +115,10 @@ function timed(command: string): string {
   return `if command -v timeout >/dev/null 2>&1; then LC_ALL=C timeout 5 ${command} 2>/dev/null; else LC_ALL=C ${command} 2>/dev/null; fi`;
 }
 
-/** Splits a script's output into sections. If a section appears twice, the first is used. */
-export function sections(output: string): Map<string, string> {
+/** Splits a script's output at the lines that start with `mark`. If a section appears twice, the first is used. */
+export function sections(output: string, mark = MARK): Map<string, string> {
   const found = new Map<string, string>();
-  for (const part of `\n${output}`.split(`\n${MARK} `).slice(1)) {
+  for (const part of `\n${output}`.split(`\n${mark}`).slice(1)) {
     const end = part.indexOf('\n');
     const name = end < 0 ? part : part.slice(0, end);
     if (!found.has(name)) found.set(name, end < 0 ? '' : part.slice(end + 1));

@@ -6,6 +6,7 @@ import { nearestExisting } from '@/lib/core/commands/directories';
 import { freeKilobytes, parseFreeBytes } from '@/lib/core/commands/disk-space';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
+import { sections } from '@/lib/inventory/hosts/probe/script';
 
 /** The inspection command's output, by section. */
 export interface Inspection {
@@ -54,20 +55,9 @@ export function inspectCommand(at: InstalledAt, baseDir?: string): string {
   ].join('\n');
 }
 
-function sections(output: string): Map<string, string> {
-  const found = new Map<string, string>();
-  let name = '';
-  for (const line of output.split('\n')) {
-    const head = /^@@(\w+)$/.exec(line)?.[1];
-    if (head) name = head;
-    else if (name) found.set(name, `${found.get(name) ?? ''}${line}\n`);
-  }
-  return found;
-}
-
 /** Reads the output of `inspectCommand`; a part that is missing or damaged is left out. */
 export function parseInspection(output: string): Inspection {
-  const at = sections(output);
+  const at = sections(output, '@@');
   const lines = (name: string) => (at.get(name) ?? '').split('\n').filter(Boolean);
   const free = parseFreeBytes(at.get('free'));
   const baseFree = parseFreeBytes(at.get('basefree'));
