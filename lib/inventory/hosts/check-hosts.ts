@@ -1,4 +1,5 @@
 import 'server-only';
+import { currentAnswers } from '@/lib/core/async/answers';
 import { closeAfter } from '@/lib/core/async/closing';
 import { untilAborted } from '@/lib/core/async/until-aborted';
 import { changeLock } from '@/lib/core/change-lock';
@@ -14,7 +15,7 @@ import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { hostAccessChanged } from './access-changes';
 import { updateHost } from './add-hosts';
 import { checkNodePorts, FIRST_PORT, THROUGH_SSH } from './check-node-ports';
-import { hostPool, sharedConnection } from './connections';
+import { hostPool, reviewConnection, sharedWith } from './connections';
 import { mayBecome } from './credential-schemas';
 import { detectSudo } from './detect-sudo';
 import { isDraft, openToCluster } from './draft-ports';
@@ -33,11 +34,10 @@ const atOnce = 10;
 /** Silent hosts must not hold up the saving of a change for longer. Their checks continue. */
 const RECHECK_WAIT_MS = 30_000;
 
-/** Runs `work` on an inventory host: after a new login, or in a background job over the shared connection. */
+/** Runs `work` on an inventory host after a new login. Reviews and background jobs use the shared connection. */
 export async function withHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
-  const options = { timeoutMs: connectMs };
-  const conn = isInJob() ? sharedConnection(hostId, options) : connectHost(await targetFor(hostId), options);
-  return closeAfter(await conn, work);
+  const connect = isInJob() ? sharedWith : currentAnswers() ? reviewConnection : connectHost;
+  return closeAfter(await connect(await targetFor(hostId), { timeoutMs: connectMs }), work);
 }
 
 const json = (value: unknown) => JSON.parse(JSON.stringify(value));

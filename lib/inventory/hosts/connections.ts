@@ -38,7 +38,7 @@ export async function sharedConnection(hostId: string, options: PoolOptions): Pr
   return sharedWith(await targetFor(hostId), options);
 }
 
-async function sharedWith(target: SshTarget, options: PoolOptions): Promise<HostConnection> {
+export async function sharedWith(target: SshTarget, options: PoolOptions): Promise<HostConnection> {
   const get = (): Promise<HostConnection> => hostPool().get(target, { retrySudo: !isInJob(), ...options });
   const connection = await get();
   // A job looks again by itself, and takes the loss as a sign.
