@@ -48,6 +48,8 @@ export class Follower {
   private readonly tasks = new Map<string, Task>();
   private readonly sightings: Sightings;
   private runs = 0;
+  /** The nodes' states outside runs. A run checks the nodes that it restarts, so during one only faults start a round. */
+  private beforeRun = '';
   private replicas = { basis: '', checksLeft: 0 };
 
   constructor(private readonly poller: ClusterPoller) {
@@ -63,7 +65,9 @@ export class Follower {
     const { status } = this.poller;
     if (!status || status.source === 'none') return [];
     const expected = expectations(status.clusterId, Date.now(), status.intervalMs);
-    const busy = statusHub().activeRuns.has(status.clusterId) ? expected.busy : new Set<string>();
+    const isInRun = statusHub().activeRuns.has(status.clusterId);
+    const busy = isInRun ? expected.busy : new Set<string>();
+    if (!isInRun) this.beforeRun = digestOf(status.nodes);
     const idle = status.nodes.filter(({ alias }) => !busy.has(alias));
     const down = idle.filter(
       ({ alias, health }) =>
@@ -132,7 +136,8 @@ export class Follower {
     const troubles = [...hosts].flatMap(([id, { error, emptied }]) =>
       error || emptied ? `${id} ${error}` : [],
     );
-    const basis = `${troubles} ${digestOf(nodes)}`;
+    const faulty = nodes.filter((node) => node.hidden || down.includes(node));
+    const basis = `${troubles} ${this.beforeRun} ${digestOf(faulty)}`;
     const isBroken =
       down.some(({ alias }) => readiness.get(alias)?.problem || this.sightings.failedStarts.has(alias)) ||
       [...readiness.values()].some(({ unwritable, blockedFrom }) => unwritable || blockedFrom?.length) ||
