@@ -14,8 +14,8 @@ vi.mock('../rounds', () => ({ probeAgain: vi.fn() }));
 vi.mock('./links', () => ({ nodesInDoubt: () => [] }));
 vi.mock('./sight', () => ({ sightHost: vi.fn() }));
 
-let follower;
-let nodes;
+let follower: Follower;
+let nodes: { alias: string }[];
 
 /** Returns whether this status starts a round of probes. `busy` is absent without a run. */
 async function isProbed(changes: Record<string, object>, busy?: string[]): Promise<boolean> {
