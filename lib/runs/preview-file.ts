@@ -10,7 +10,7 @@ export function compareFile(
   redact: Redact,
 ): FileDiff {
   const base = { path: file.path, ...(file.mode === undefined ? {} : { mode: file.mode }) };
-  const before = present && decodeConfig(present).text;
+  const before = present && decodeConfig(present, file.path).text;
   // Mask after comparing, so that a changed secret shows as a changed line.
   const lines = diffLines(before ?? '', file.content).map((line) => ({ ...line, text: redact(line.text) }));
   if (before === undefined) return { ...base, state: 'new', lines };

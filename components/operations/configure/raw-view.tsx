@@ -7,6 +7,7 @@ import { Panel } from '@/components/ui/panel';
 import type { CurrentDocument } from '@/lib/core/config/document';
 import { entriesIn } from '@/lib/core/config/edit';
 import { withLineEndings } from '@/lib/core/config/lines';
+import { withoutBom } from '@/lib/core/encoding/bom';
 import { useT } from '@/lib/core/i18n/client';
 import { diffLines } from '@/lib/runs/diff';
 import { isEditable, useConfig } from './config-provider';
@@ -20,6 +21,7 @@ export function RawView({ document }: { document: CurrentDocument }) {
   const text = config.text(document.key) ?? document.text;
   const typed = useDeferredValue(text);
   const draft = config.drafts[document.key];
+  const converted = withoutBom(unix(text));
   const entries = entriesIn(document.kind, typed).length;
   return (
     <Panel
@@ -29,8 +31,8 @@ export function RawView({ document }: { document: CurrentDocument }) {
           <span className="text-sm text-muted">
             {t({ en: `${entries} entries`, zh: `${entries} 个条目` })}
           </span>
-          {/\r|^\uFEFF/.test(text) && isEditable(config.mayEdit, document) ? (
-            <Button small onClick={() => config.edit(document.key, unix(text).replace(/^\uFEFF/, ''))}>
+          {converted !== text && isEditable(config.mayEdit, document) ? (
+            <Button small onClick={() => config.edit(document.key, converted)}>
               {t({ en: 'Convert to LF without BOM', zh: '转换为 LF 并去除 BOM' })}
             </Button>
           ) : null}

@@ -23,7 +23,7 @@ interface WriteOptions {
   mode?: number;
 }
 
-/** Reads a text file in any supported encoding; undefined if it does not exist. */
+/** Reads a text file in any supported encoding; undefined if it does not exist. Throws FILE-ENCODING. */
 export async function readConfigText(
   { conn, signal }: Remote,
   path: string,
@@ -35,13 +35,13 @@ export async function readConfigText(
     maxBytes: READABLE_CONFIG_BYTES,
     asQuery,
   });
-  return bytes && decodeConfig(bytes).text;
+  return bytes && decodeConfig(bytes, `${conn.address}:${path}`).text;
 }
 
 /** Encodes like `original`. Throws CONFIG-ENCODING if the result would not read back as `text`. */
 function encodeChecked(original: Buffer | undefined, text: string, where: string): Buffer {
-  const bytes = encodeLike(original, text);
-  if (decodeConfig(bytes).text === text) return bytes;
+  const bytes = encodeLike(original ?? Buffer.alloc(0), text, where);
+  if (decodeConfig(bytes, where).text === text) return bytes;
   throw new AppError('CONFIG-ENCODING', {
     en: `Deck did not save ${where}, because your change would make the file’s character encoding impossible to detect. Deck would then misread the file.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
@@ -54,7 +54,7 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
 
 /**
  * Replaces a configuration file by a rename, and returns its size in bytes. The file keeps its encoding, its permissions
- * and every byte that `text` does not change; a symbolic link stays a link.
+ * and every byte that `text` does not change; a symbolic link stays a link. Only UTF-16 is converted, to UTF-8.
  */
 export async function writeConfigText(
   { conn, signal }: Remote,

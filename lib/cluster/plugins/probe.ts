@@ -78,7 +78,7 @@ real "$d"; printf '%s\\t%s\\t%s\\t%s\\n' $t "$d" "$r" "$(grep -a -m1 '^[^#]*,' "
 /** Returns the text of a script on a host. Never show or store it, because it may hold passwords. */
 export async function readScript(conn: HostConnection, path: string): Promise<string | undefined> {
   const bytes = await conn.readFile(path, { timeoutMs: READING.timeoutMs, maxBytes: 8 * 2 ** 20 });
-  return bytes ? decodeText(bytes).text : undefined;
+  return bytes ? decodeText(bytes, `${conn.address}:${path}`).text : undefined;
 }
 
 /** Returns the plugins that a script on a host loads. */

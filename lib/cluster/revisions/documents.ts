@@ -37,7 +37,6 @@ export function documentOf(key: string, text: string): ConfigDocument {
 /** Returns the lines that the Raft group can store: no comments, no blank lines, and no header in cluster.nodes. */
 export function groupLines(key: GroupKey, text: string): string[] {
   return text
-    .replace(/^\uFEFF/, '')
     .split(/\r\n?|\n/)
     .map((line) => line.trim())
     .filter((line) => line !== '' && !isComment(line))

@@ -22,7 +22,7 @@ async function readOne(conn: HostConnection, location: FileLocation): Promise<Fi
   try {
     const bytes = await conn.readFile(location.path, { timeoutMs: READ_MS, maxBytes: READABLE_CONFIG_BYTES });
     if (bytes) {
-      const { text, encoding } = decodeConfig(bytes);
+      const { text, encoding } = decodeConfig(bytes, `${location.host}:${location.path}`);
       return { ...location, text, encoding };
     }
     const problem = {

@@ -1,3 +1,5 @@
+import { BOM } from '@/lib/core/encoding/bom';
+
 /** A config file line with its line ending. */
 export interface SourceLine {
   /** 1-based. */
@@ -10,8 +12,6 @@ export interface SourceText {
   bom: boolean;
   lines: SourceLine[];
 }
-
-const BOM = '\uFEFF';
 
 /** Splits a text into lines with their endings, so that `joinLines` restores it byte for byte. */
 export function splitLines(text: string): SourceText {

@@ -1,10 +1,10 @@
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { decodeLine, detectUtf16 } from './decode';
+import { decodeLine, markedEncoding, plainBytes, requireReadable } from './decode';
 
 type Chunks = AsyncIterable<Uint8Array>;
 
-const SAMPLE_BYTES = 4096;
+const SAMPLE_BYTES = 256;
 const SLICE_BYTES = 8192;
 const NULS = Buffer.alloc(4096);
 
@@ -29,7 +29,7 @@ async function peek(source: Chunks): Promise<[Buffer, Chunks]> {
 }
 
 /** Unpacks gzip, converts UTF-16 to UTF-8 and drops a byte order mark. */
-async function* plainBytes(source: Chunks): Chunks {
+async function* plainChunks(source: Chunks): Chunks {
   let [head, chunks] = await peek(source);
   if (head[0] === 0x1f && head[1] === 0x8b) {
     // An error destroys the last stream, so it reaches the reader.
@@ -40,9 +40,11 @@ async function* plainBytes(source: Chunks): Chunks {
     );
     [head, chunks] = await peek(unpacked);
   }
-  const wide = detectUtf16(head);
-  const decoder = wide && new TextDecoder(wide);
-  let skip = head.toString('latin1', 0, 3) === '\xef\xbb\xbf' ? 3 : 0;
+  // Only the beginning counts, because a message may quote any bytes.
+  requireReadable(plainBytes(head.subarray(0, SAMPLE_BYTES)).toString('latin1'), 'log');
+  const marked = markedEncoding(head);
+  const decoder = marked && marked !== 'utf-8' && new TextDecoder(marked);
+  let skip = marked === 'utf-8' ? 3 : 0;
   for await (const chunk of chunks) {
     yield decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk.subarray(skip);
     skip = 0;
@@ -67,12 +69,12 @@ const decoded = (line: string): string =>
 /**
  * Yields the lines of a log in batches, in bounded memory. Reads gzip, every encoding of `decodeText`, and LF, CRLF
  * and CR. Drops NUL bytes, which `copytruncate` leaves, and cuts each line at `maxLineBytes`.
- * Throws the source's errors, and zlib's for a damaged archive.
+ * Throws FILE-ENCODING, the source's errors, and zlib's for a damaged archive.
  */
 export async function* decodeLines(source: Chunks, maxLineBytes = 16_384): AsyncGenerator<string[]> {
   let partial = '';
   let afterCr = false;
-  for await (const chunk of inSlices(plainBytes(source))) {
+  for await (const chunk of inSlices(plainChunks(source))) {
     const text = withoutNuls(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
     if (text === '') continue;
     const lines = (partial + (afterCr && text[0] === '\n' ? text.slice(1) : text)).split(/\r\n|\n|\r/);

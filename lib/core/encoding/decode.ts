@@ -1,6 +1,8 @@
 // Server and command line only: the GB18030 tables are too large for a browser bundle.
 import { isAscii, isUtf8 } from 'node:buffer';
 import iconv from 'iconv-lite';
+import { AppError } from '@/lib/core/errors';
+import { BOM, withoutBom } from './bom';
 
 /** `gb18030` includes GBK and GB2312; `mixed` has both UTF-8 and GB18030 text. ASCII counts as `utf-8`. */
 export type Encoding = 'utf-8' | 'gb18030' | 'mixed' | 'utf-16le' | 'utf-16be';
@@ -9,7 +11,6 @@ export interface DecodedText {
   /** Line endings are unchanged. An undecodable byte is the private-use character U+F700 + byte. */
   text: string;
   encoding: Encoding;
-  bom: boolean;
   /** Some bytes are not text in any supported encoding. */
   undecodable: boolean;
 }
@@ -34,20 +35,31 @@ const raw = (word: string): Buffer => Buffer.from(word, 'latin1');
 const escaped = (bytes: string): string =>
   bytes.replace(/[\x80-\xff]/g, (byte) => String.fromCharCode(ESCAPE_BASE + byte.charCodeAt(0)));
 
-/** Returns the byte order of UTF-16 text, from its byte order mark or from the NUL bytes of its ASCII characters. */
-export function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+/** Returns the encoding that a byte order mark declares. */
+export function markedEncoding(bytes: Uint8Array): Encoding | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
-  const pairs = Math.min(bytes.length, 4096) >> 1;
-  let little = 0;
-  let big = 0;
-  for (let at = 0; at < pairs * 2; at += 2) {
-    if (bytes[at] !== 0 && bytes[at + 1] === 0) little++;
-    if (bytes[at] === 0 && bytes[at + 1] !== 0) big++;
-  }
-  const enough = Math.max(2, pairs / 8);
-  if (little >= enough && little > big * 4) return 'utf-16le';
-  return big >= enough && big > little * 4 ? 'utf-16be' : undefined;
+  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 'utf-8' : undefined;
+}
+
+/** Returns a file's bytes without the byte order mark. UTF-16 becomes UTF-8. */
+export function plainBytes(bytes: Uint8Array): Buffer {
+  const marked = markedEncoding(bytes);
+  if (marked && marked !== 'utf-8') return Buffer.from(iconv.decode(bufferOf(bytes), marked));
+  return bufferOf(bytes).subarray(marked ? 3 : 0);
+}
+
+/** Throws FILE-ENCODING for text with NULs between its characters, in which no setting or secret would be recognised. */
+export function requireReadable(text: string, name: string): void {
+  if (!/(?:[ -~]\0){3}/.test(text)) return;
+  throw new AppError('FILE-ENCODING', {
+    en: `${name}: the text has NUL bytes between its characters, as in UTF-16 without a byte order mark. Save it as UTF-8.`,
+    zh: `${name}：字符之间夹有 NUL 字节，可能是不带 BOM 的 UTF-16。请另存为 UTF-8。`,
+    remedy: {
+      en: 'Convert the file in an editor, or with "iconv -f UTF-16LE -t UTF-8". Then try again.',
+      zh: '请用编辑器或“iconv -f UTF-16LE -t UTF-8”转换该文件，然后重试。',
+    },
+  });
 }
 
 function asUtf8(word: string): string {
@@ -105,25 +117,21 @@ function decodeBytes(bytes: Buffer): Pick<DecodedText, 'text' | 'encoding'> {
   return { text, encoding: !chinese ? 'utf-8' : kinds.has('utf-8') ? 'mixed' : 'gb18030' };
 }
 
-/** Decodes a whole file and removes its byte order mark. Never throws. */
-export function decodeText(input: Uint8Array): DecodedText {
-  const bytes = bufferOf(input);
-  const wide = detectUtf16(bytes);
-  if (wide) {
-    const units = Buffer.from(bytes.subarray(0, bytes.length & ~1));
-    const text = (wide === 'utf-16be' ? units.swap16() : units).toString('utf16le');
-    const bom = text.startsWith('\ufeff');
-    return { text: bom ? text.slice(1) : text, encoding: wide, bom, undecodable: bytes.length % 2 === 1 };
-  }
-  const bom = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
-  const { text, encoding } = decodeBytes(bom ? bytes.subarray(3) : bytes);
-  return { text, encoding, bom, undecodable: text.search(ESCAPED) !== -1 && !isUtf8(bytes) };
+/** Decodes a DolphinDB config file. A UTF-8 byte order mark stays in the text, where lint reports it. Throws FILE-ENCODING. */
+export function decodeConfig(bytes: Uint8Array, name: string): DecodedText {
+  const marked = markedEncoding(bytes);
+  const plain = plainBytes(bytes);
+  const isUtf16 = marked && marked !== 'utf-8';
+  const { text, encoding } = isUtf16 ? { text: plain.toString(), encoding: marked } : decodeBytes(plain);
+  requireReadable(text, name);
+  const undecodable = isUtf16 ? bytes.length % 2 === 1 : text.search(ESCAPED) !== -1 && !isUtf8(plain);
+  return { text: marked === 'utf-8' ? BOM + text : text, encoding, undecodable };
 }
 
-/** Decodes a DolphinDB configuration file. A UTF-8 byte order mark stays in the text, where lint reports it. */
-export function decodeConfig(bytes: Uint8Array): DecodedText {
-  const decoded = decodeText(bytes);
-  return decoded.bom && !detectUtf16(bytes) ? { ...decoded, text: `\ufeff${decoded.text}` } : decoded;
+/** Decodes any other file, without its byte order mark. Throws FILE-ENCODING. */
+export function decodeText(bytes: Uint8Array, name: string): DecodedText {
+  const decoded = decodeConfig(bytes, name);
+  return { ...decoded, text: withoutBom(decoded.text) };
 }
 
 /** Decodes one line of a log or of a command's output for display. An undecodable byte becomes `\xHH`. */

@@ -190,14 +190,16 @@ describe('for any file', () => {
           const file = (line: string) =>
             Buffer.from(`${bom}lanCluster=0${end}${above}${line}${below}`, 'latin1');
           const original = file(`workerNum = 4 ${end}`);
-          const { text } = decodeConfig(original);
+          const { text } = decodeConfig(original, 'file');
           const edited = setEntry('cluster.cfg', text, 'workerNum', '16');
-          expect(encodeLike(original, edited)).toEqual(file(`workerNum = 16 ${end}`));
-          expect(decodeConfig(encodeLike(original, edited)).text).toBe(edited);
-          expect(encodeLike(original, removeEntry('cluster.cfg', text, 'workerNum'))).toEqual(file(''));
-          const added = encodeLike(original, addEntry('cluster.cfg', text, 'subPort', '9'));
+          expect(encodeLike(original, edited, 'file')).toEqual(file(`workerNum = 16 ${end}`));
+          expect(decodeConfig(encodeLike(original, edited, 'file'), 'file').text).toBe(edited);
+          expect(encodeLike(original, removeEntry('cluster.cfg', text, 'workerNum'), 'file')).toEqual(
+            file(''),
+          );
+          const added = encodeLike(original, addEntry('cluster.cfg', text, 'subPort', '9'), 'file');
           expect(added).toEqual(Buffer.concat([original, Buffer.from(`subPort=9${end}`)]));
-          expect(entriesIn('cluster.cfg', decodeConfig(added).text)).toHaveLength(3);
+          expect(entriesIn('cluster.cfg', decodeConfig(added, 'file').text)).toHaveLength(3);
         },
       ),
       seeded,

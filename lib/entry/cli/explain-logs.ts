@@ -26,6 +26,7 @@ const ARCHIVE = /^(?:PK\x03\x04|BZh\d1AY|Rar!\x1a|.{0,4}7zXZ)/;
 
 const REASONS: Record<string, string> = {
   EISDIR: 'is a directory; give the paths of the log files in it instead',
+  'FILE-ENCODING': 'not a text file, or UTF-16 without a byte order mark; save the log as UTF-8',
   Z_BUF_ERROR: 'the gzip file is incomplete',
   Z_DATA_ERROR: 'the gzip file is damaged',
 };

@@ -77,6 +77,7 @@ test.each<[string, () => string]>([
   ['is a directory', () => dir],
   ['incomplete', () => write('cut.log.gz', gzipSync(LOG).subarray(0, 30))],
   ['damaged', () => write('bad.log.gz', Buffer.concat([Buffer.from([0x1f, 0x8b]), noise]))],
+  ['UTF-16 without a byte order mark', () => write('wide.log', iconv.encode(LOG, 'utf-16le'))],
   ['not a text file', () => write('core.1', noise)],
 ])('unreadable input exits with 2 and names the file: %s', async (reason, make) => {
   const file = make();

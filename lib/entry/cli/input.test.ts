@@ -72,6 +72,7 @@ test('parse names the file and line that it cannot read, and exits with 1', asyn
 
 test.each([
   ['a packed file', gzipSync(NODES), /cluster\.nodes: not a text file/],
+  ['UTF-16 without a mark', iconv.encode(NODES, 'utf-16le'), /cluster\.nodes: .*UTF-16.*Save it as UTF-8/],
   ['too many nodes', NODES + '10.7.0.4:1:n,datanode\n'.repeat(20_000), /cluster\.nodes:20002: .*20000 nodes/],
 ])('%s is rejected with an error that names the file', async (_, content, message) => {
   const dir = directory({ ...CLEAN, 'cluster.nodes': content });
@@ -101,6 +102,7 @@ test.each([
     Buffer.from('{\n"hosts": "\xff"}', 'latin1'),
     'spec.json:2: this line has unreadable characters',
   ],
+  ['UTF-16 without a mark', iconv.encode(spec, 'utf-16be'), 'UTF-16 without a byte order mark'],
   ['a full-width comma', '{\n"ha": true，\n"hosts": []}', 'spec.json:2: not JSON: it has the full-width'],
   [
     'a mistyped address',

@@ -4,8 +4,7 @@ import { jsonFault } from './json-fault';
 import { UsageError } from './usage-error';
 
 /** Parses a user's JSON file. Throws `UsageError` with the line and the cause. */
-export function parseJson(file: string, decoded: string): unknown {
-  const text = decoded.replace(/^\uFEFF/, '');
+export function parseJson(file: string, text: string): unknown {
   const damaged = splitLines(text).lines.find((line) => hasUndecodable(line.text));
   if (damaged)
     throw new UsageError({

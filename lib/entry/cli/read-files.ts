@@ -2,7 +2,8 @@ import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { classify, mayBeConfig, readTree } from '@/lib/core/config/tree';
-import { type DecodedText, decodeConfig, type Encoding } from '@/lib/core/encoding/decode';
+import { type DecodedText, decodeConfig, decodeText, type Encoding } from '@/lib/core/encoding/decode';
+import { toAppError } from '@/lib/core/errors';
 import { isProjectFile } from '@/lib/core/lint/compose-project';
 import { oversized } from '@/lib/core/lint/limits';
 import type { Locale } from '@/lib/core/text';
@@ -46,7 +47,7 @@ export async function readFiles(directory: string, locale: Locale): Promise<Foun
     const file = path.join(directory, name);
     if (!(await stat(file)).isFile())
       throw new UsageError({ en: `${file}: not a file`, zh: `${file}：不是文件` });
-    const { text, encoding } = await readDecoded(file);
+    const { text, encoding } = await readDecoded(file, undefined, decodeConfig);
     const [excess] = oversized({ [name]: text });
     if (excess) throw new UsageError(`${file}:${excess.line}: ${excess.message[locale]}`);
     characters += text.length;
@@ -111,7 +112,11 @@ function isSkipped(name: string, installed: boolean): boolean {
 }
 
 /** Reads and decodes a file, or `source` under that name. Throws `UsageError` with its name if it is too large, or not a text file. */
-export async function readDecoded(file: string, source?: AsyncIterable<Buffer>): Promise<DecodedText> {
+export async function readDecoded(
+  file: string,
+  source?: AsyncIterable<Buffer>,
+  decode = decodeText,
+): Promise<DecodedText> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {
@@ -137,5 +142,9 @@ export async function readDecoded(file: string, source?: AsyncIterable<Buffer>):
       en: `${file}: not a text file, but ${packed[1]}`,
       zh: `${file}：不是文本文件（${packed[1]}）`,
     });
-  return decodeConfig(bytes);
+  try {
+    return decode(bytes, file);
+  } catch (error) {
+    throw new UsageError(toAppError(error).text);
+  }
 }

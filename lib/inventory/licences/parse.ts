@@ -1,3 +1,4 @@
+import { decodeText } from '@/lib/core/encoding/decode';
 import { AppError } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import type { Text } from '@/lib/core/text';
@@ -34,14 +35,6 @@ function refuse(code: string, text: Text, seen?: string): AppError {
   return new AppError(code, { ...text, seen, remedy: original });
 }
 
-function decode(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('gb18030').decode(bytes).replace(/^\uFEFF/, '');
-  }
-}
-
 function textOf(bytes: Uint8Array): string {
   if (bytes.length > MAX_BYTES) {
     throw refuse(
@@ -53,11 +46,11 @@ function textOf(bytes: Uint8Array): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what tells a binary file.
   if (/[\0-\x08\x0E-\x1F]/.test(Buffer.from(bytes).toString('latin1'))) {
     throw refuse('LICENCE-BINARY', {
-      en: 'This is a binary file, not a licence.',
-      zh: '这是二进制文件，不是授权许可。',
+      en: 'This is a binary file, or a licence that an editor saved as UTF-16.',
+      zh: '这是二进制文件，或被编辑器另存为 UTF-16 的授权许可。',
     });
   }
-  const text = decode(bytes);
+  const { text } = decodeText(bytes, 'dolphindb.lic');
   if (!text.trim())
     throw refuse('LICENCE-EMPTY', { en: 'The licence file is empty.', zh: '授权许可文件为空。' });
   if (/^\s*<(!doctype|html|\?xml|head|body)\b/i.test(text)) {

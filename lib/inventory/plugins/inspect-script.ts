@@ -1,4 +1,4 @@
-import { decodeText } from '@/lib/core/encoding/decode';
+import { decodeText, plainBytes } from '@/lib/core/encoding/decode';
 import { AppError } from '@/lib/core/errors';
 import type { Inspected } from './schemas';
 import { loadsIn, tokensOf } from './script-loads';
@@ -25,20 +25,19 @@ function declaredModule(text: string): string | undefined {
 
 /**
  * Tells a module from a start-up script, and returns the bytes to install: no byte order mark, no CRLF, no UTF-16.
- * GBK stays, because converting it would change the strings that the script writes. Throws PLUGIN-….
+ * GBK stays, because converting it would change the strings that the script writes. Throws PLUGIN-… and FILE-ENCODING.
  */
 export function inspectScript(bytes: Buffer, fileName: string): Inspected & { content: Buffer } {
   if (/\.dom$/i.test(fileName))
     return { ...asModule(fileName.slice(0, -4).replaceAll('.', '::'), 'dom'), content: bytes };
-  const { text, encoding, bom, undecodable } = decodeText(bytes);
+  const { text, encoding, undecodable } = decodeText(bytes, fileName);
   if (undecodable || text.includes('\0'))
     throw new AppError('PLUGIN-NOT-TEXT', {
       en: 'The script is not a text file.',
       zh: '该脚本不是文本文件。',
       remedy: { en: 'Save it as UTF-8 and upload it again.', zh: '请以 UTF-8 编码保存后重新上传。' },
     });
-  const narrow = encoding.startsWith('utf-16') ? Buffer.from(text) : bytes.subarray(bom ? 3 : 0);
-  const content = Buffer.from(narrow.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
+  const content = Buffer.from(plainBytes(bytes).toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
   const declared = declaredModule(text);
   const found: Inspected =
     declared === undefined

@@ -107,9 +107,8 @@ async function restore(ctx: ActionContext, copy: Copy, committed: string): Promi
     const original = await conn.readFile(saved, { timeoutMs: CHECK_MS, signal: ctx.signal });
     if (original && now !== undefined && !hasComments(now)) {
       // Only the layout is restored: the entries stay what the controller wrote.
-      await writeConfigText(remote, copy.path, withEntriesOf(copy.key, decodeConfig(original).text, now), {
-        like: original,
-      });
+      const layout = decodeConfig(original, `${copy.host}:${saved}`).text;
+      await writeConfigText(remote, copy.path, withEntriesOf(copy.key, layout, now), { like: original });
       ctx.log({ en: `${where}: comments restored from ${saved}`, zh: `${where}：已从 ${saved} 恢复注释` });
     } else if (rewritten === undefined) {
       const en = `${where}: the controller may remove this config file’s comments when it next saves the file. A copy with the comments is in ${saved}`;

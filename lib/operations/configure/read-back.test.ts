@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import iconv from 'iconv-lite';
 import { afterEach, expect, test, vi } from 'vitest';
 import { writeConfigText } from '@/lib/cluster/installations/config-text';
 import * as leader from '@/lib/cluster/installations/sessions/controllers';
-import { encodeText } from '@/lib/core/encoding/encode';
 import { sha256 } from '@/lib/core/sha256';
 import { atOnce } from '@/lib/testing/at-once';
 import { outcome } from '@/lib/testing/outcome';
@@ -42,10 +42,22 @@ test('a file that has gone since the review stops the change before its first wr
   expect(await outcome(verifyBase.apply(atOnce(), argsWith(undefined)))).toBe('CONFIG-NO-FILE');
 });
 
+test('a UTF-16 file is written as UTF-8, and is left alone if it has no byte order mark', async () => {
+  const path = `${dirForTest('deck-config-')}/agent.cfg`;
+  const comment = '# 数据节点\n';
+  const unmarked = iconv.encode(comment + base, 'utf-16le');
+  writeFileSync(path, unmarked);
+  expect(await outcome(writeConfigText(atOnce(), path, comment + text))).toBe('FILE-ENCODING');
+  expect(readFileSync(path)).toEqual(unmarked);
+  writeFileSync(path, iconv.encode(comment + base, 'utf-16le', { addBOM: true }));
+  await writeConfigText(atOnce(), path, comment + text);
+  expect(readFileSync(path, 'utf8')).toBe(comment + text);
+});
+
 test('a GBK file is not replaced by one that would read back as UTF-8', async () => {
   const path = `${dirForTest('deck-config-')}/agent.cfg`;
   const comment = '# 数据节点的配置文件，请勿手动修改\n';
-  const before = encodeText(comment + base, 'gb18030');
+  const before = iconv.encode(comment + base, 'gb18030');
   writeFileSync(path, before);
   // In GBK, the bytes of 一 are also a Cyrillic letter in UTF-8.
   expect(await outcome(writeConfigText(atOnce(), path, 'volumes=/一\n'))).toBe('CONFIG-ENCODING');

@@ -33,8 +33,20 @@ function unreadable(
 
 /** Reports why a configuration file cannot be read in full. `blocks`: Deck has no other source for its content. The text of a line is not shown, because it may hold a secret. */
 export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: boolean): Finding[] {
-  if (host.unread?.[path]) return unreadable(host, path, blocks);
   const about = { host: host.address, file: path, seen: host.name };
+  if (host.utf16?.includes(path))
+    return [
+      finding[blocks ? 'error' : 'warning']('TAKE-ENCODING', {
+        en: `${path} is encoded as UTF-16, so DolphinDB will not be able to read the file at its next start.`,
+        zh: `${path} 为 UTF-16 编码，DolphinDB 下次启动时将无法读取。`,
+        ...about,
+        remedy: {
+          en: 'Save the file as UTF-8 without BOM, then scan again.',
+          zh: '请另存为不带 BOM 的 UTF-8 后重新扫描。',
+        },
+      }),
+    ];
+  if (host.unread?.[path]) return unreadable(host, path, blocks);
   const text = (host.original ?? host.files)[path];
   if (text === undefined && kind === 'single')
     return [
@@ -55,18 +67,6 @@ export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: 
         zh: `运行中的节点启动时指定了 ${path}，但该文件不存在。`,
         ...about,
         remedy: { en: 'Restore the file, then scan again.', zh: '请恢复该文件后重新扫描。' },
-      }),
-    ];
-  if (host.utf16?.includes(path))
-    return [
-      finding[blocks ? 'error' : 'warning']('TAKE-ENCODING', {
-        en: `${path} is encoded as UTF-16, so DolphinDB will not be able to read the file at its next start.`,
-        zh: `${path} 为 UTF-16 编码，DolphinDB 下次启动时将无法读取。`,
-        ...about,
-        remedy: {
-          en: 'Save the file as UTF-8 without BOM, then scan again.',
-          zh: '请另存为不带 BOM 的 UTF-8 后重新扫描。',
-        },
       }),
     ];
   const lines = unparsedLines(kind, text);

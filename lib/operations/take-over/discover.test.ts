@@ -228,6 +228,12 @@ describe('no running process is silently ignored', () => {
     expect(edited('cluster.nodes', edit).map(({ rule }) => rule)).not.toContain('TAKE-UNLISTED');
   });
 
+  test('a UTF-16 file that cannot be read gets the finding about its encoding', () => {
+    const file = `${config}/cluster.nodes`;
+    const findings = withController(() => ({ utf16: [file], unread: { [file]: 'NUL bytes' } }));
+    expect(findings.filter((each) => each.file === file)).toMatchObject([{ rule: 'TAKE-ENCODING' }]);
+  });
+
   test('a UTF-16 file is one finding that names the encoding', () => {
     const findings = withController(() => ({ utf16: [`${config}/cluster.nodes`] }));
     expect(findings).toMatchObject([{ rule: 'TAKE-ENCODING', severity: 'error' }]);

@@ -16,12 +16,13 @@ export async function readTexts(
     try {
       const bytes = await conn.readFile(path, { timeoutMs: READ_MS, maxBytes: MAX_CONFIG_BYTES });
       if (!bytes) return;
-      const { text, encoding } = decodeConfig(bytes);
+      const { text, encoding } = decodeConfig(bytes, path);
       read.files[path] = text;
       if (encoding.startsWith('utf-16')) read.utf16.push(path);
     } catch (error) {
       if (!conn.alive) throw error;
-      const { text, detail } = toAppError(error);
+      const { code, text, detail } = toAppError(error);
+      if (code === 'FILE-ENCODING') read.utf16.push(path);
       read.unread[path] = detail.seen || text.en;
     }
   };

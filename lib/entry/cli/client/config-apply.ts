@@ -1,4 +1,5 @@
 import { hideSecrets } from '@/lib/core/config/secret-values';
+import { BOM } from '@/lib/core/encoding/bom';
 import { AppError } from '@/lib/core/errors';
 import { UsageError } from '../usage-error';
 import { writeFiles } from '../write-files';
@@ -49,7 +50,7 @@ function refuseStale({ files, extra }: Comparison): void {
 /** The file on the host keeps its line endings and byte order mark. */
 function documentOf({ live: { key, text, hash }, local = '' }: ConfigFile) {
   const lines = text.includes('\r\n') ? plain(local).replaceAll('\n', '\r\n') : plain(local);
-  return { key, text: (text.startsWith('\uFEFF') ? '\uFEFF' : '') + lines, baseHash: hash };
+  return { key, text: (text.startsWith(BOM) ? BOM : '') + lines, baseHash: hash };
 }
 
 /** Records the files that the cluster now has. A run can write them and then fail to restart a node. */

@@ -5,6 +5,7 @@ import { groupLines, groupText, isGroupKey } from '@/lib/cluster/revisions/docum
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { classify } from '@/lib/core/config/tree';
+import { withoutBom } from '@/lib/core/encoding/bom';
 import { sha256 } from '@/lib/core/sha256';
 import { show } from '@/lib/core/show';
 import type { Config } from '@/lib/entry/api/requests/config';
@@ -47,7 +48,7 @@ export interface Comparison {
 
 /** Git and editors change line endings, add a byte order mark, and add or drop the last newline. */
 export function plain(text: string): string {
-  const lines = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  const lines = withoutBom(text).replace(/\r\n?/g, '\n');
   return lines === '' || lines.endsWith('\n') ? lines : `${lines}\n`;
 }
 
@@ -62,7 +63,7 @@ export async function readLocal(directory: string, file: string): Promise<string
 async function readLock(directory: string): Promise<Lock | undefined> {
   const text = await readLocal(directory, LOCK_FILE);
   try {
-    return text === undefined ? undefined : Lock.parse(JSON.parse(plain(text)));
+    return text === undefined ? undefined : Lock.parse(JSON.parse(text));
   } catch {
     throw new UsageError({
       en: `${path.join(directory, LOCK_FILE)} is damaged or has a merge conflict: restore it from git`,

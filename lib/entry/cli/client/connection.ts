@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { show } from '@/lib/core/show';
 import type { TokenSource } from '../advice/token';
 import { readDecoded } from '../read-files';
@@ -82,7 +81,7 @@ export async function givenToken(flags: Flags): Promise<Token | undefined> {
 export async function givenAuthority(flags: Flags): Promise<string | undefined> {
   const file = flags.ca ?? process.env.DECK_CA_FILE;
   if (!file) return undefined;
-  const text = await readFile(file, 'utf8');
+  const { text } = await readDecoded(file);
   if (!text.includes('-----BEGIN CERTIFICATE-----'))
     throw new UsageError({
       en: `${file}: not a certificate in PEM format`,

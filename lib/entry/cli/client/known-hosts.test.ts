@@ -1,5 +1,8 @@
+import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { knownKeys } from './known-hosts';
+import { dirForTest } from '@/lib/testing/temp-dir';
+import { knownKeys, readKnownHosts } from './known-hosts';
+import { readSecret } from './secret-source';
 
 // From ssh-keygen, with -l and -H.
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINyR1NWYkHaB4aml2SMd2bFvd/fpamhTL8BVFbBVTcQ9';
@@ -25,6 +28,16 @@ test.each([
     port,
   });
   expect(listed).toEqual(trusted ? [fingerprint] : []);
+});
+
+test('known_hosts and key files in UTF-16 need a byte order mark', async () => {
+  const file = `${dirForTest('deck-keys-')}/file`;
+  for (const read of [() => readKnownHosts(file), () => readSecret({ file }, '--ssh-key')]) {
+    writeFileSync(file, `\ufeff${key}`, 'utf16le');
+    expect(await read()).toBe(key);
+    writeFileSync(file, key, 'utf16le');
+    await expect(read()).rejects.toThrow('UTF-16 without a byte order mark');
+  }
 });
 
 test('a revoked key is reported under any name', () => {

@@ -2,6 +2,8 @@
 
 import { createHmac } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { decodeText } from '@/lib/core/encoding/decode';
+import { isAppError } from '@/lib/core/errors';
 import { isSystemError } from '@/lib/core/system-errors';
 import type { Endpoint } from '@/lib/inventory/hosts/address-range';
 import { describeHostKey } from '@/lib/protocols/ssh/fingerprint';
@@ -13,19 +15,23 @@ const DEFAULT_FILES = ['~/.ssh/known_hosts', '/etc/ssh/ssh_known_hosts'];
 /** Returns the text of this file, or else that of OpenSSH's own files. */
 export async function readKnownHosts(given?: string): Promise<string> {
   const texts = (given ? [given] : DEFAULT_FILES).map((file) =>
-    readFile(pathFrom('.', file), 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
-      if (given)
-        throw new UsageError({
-          en: `${file}: cannot read this known_hosts file (${code})`,
-          zh: `${file}：无法读取此 known_hosts 文件（${code}）`,
-        });
-      // It may list or revoke the host's key.
-      if (!isSystemError({ code }, 'missing', 'not-directory'))
-        process.stderr.write(
-          `deck: ${file} cannot be read (${code}), so host keys are not compared with it\n`,
-        );
-      return '';
-    }),
+    readFile(pathFrom('.', file))
+      .then((bytes) => decodeText(bytes, file).text)
+      .catch((error: NodeJS.ErrnoException) => {
+        if (isAppError(error)) throw new UsageError(error.text);
+        const { code } = error;
+        if (given)
+          throw new UsageError({
+            en: `${file}: cannot read this known_hosts file (${code})`,
+            zh: `${file}：无法读取此 known_hosts 文件（${code}）`,
+          });
+        // It may list or revoke the host's key.
+        if (!isSystemError({ code }, 'missing', 'not-directory'))
+          process.stderr.write(
+            `deck: ${file} cannot be read (${code}), so host keys are not compared with it\n`,
+          );
+        return '';
+      }),
   );
   return (await Promise.all(texts)).join('\n');
 }

@@ -1,9 +1,7 @@
-import { buffer } from 'node:stream/consumers';
 import { settingsOf } from '@/lib/core/commands/deck-command';
 import { quote } from '@/lib/core/commands/quote';
 import { coerce } from '@/lib/core/config/coerce';
 import { isSecret } from '@/lib/core/config/secret-values';
-import { decodeText } from '@/lib/core/encoding/decode';
 import { show } from '@/lib/core/show';
 import { parseJson } from '../parse-json';
 import { readDecoded } from '../read-files';
@@ -20,8 +18,9 @@ export interface Schema {
 }
 
 async function inputFile(file: string): Promise<object> {
-  const { text } = file === '-' ? decodeText(await buffer(process.stdin)) : await readDecoded(file);
-  const value = parseJson(file === '-' ? 'standard input' : file, text);
+  const name = file === '-' ? 'standard input' : file;
+  const { text } = await readDecoded(name, file === '-' ? process.stdin : undefined);
+  const value = parseJson(name, text);
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
   throw new UsageError({ en: `${file}: not a JSON object`, zh: `${file}：不是 JSON 对象` });
 }

@@ -92,7 +92,7 @@ function problemsOf(issues: Issue[], parent: string[]): FileProblem[] {
 /** Reads a cluster file and checks its shape. Pass `decoded` if it is already read. Throws `UsageError` with the line and cause of each problem. */
 export async function readClusterFile(name: string, locale: Locale, decoded?: string): Promise<ReadFile> {
   const text = decoded ?? (await readDecoded(name)).text;
-  const source = new Source(name, text.replace(/^\uFEFF+/, '').replace(/\r*\n|\r/g, '\n'), locale);
+  const source = new Source(name, text.replace(/\r*\n|\r/g, '\n'), locale);
   const given = coerce(parseSource(source), schema);
   source.reject(problemsOf(ClusterFile.safeParse(given, { reportInput: true }).error?.issues ?? [], []));
   return { file: ClusterFile.parse(given), source, directory: path.dirname(path.resolve(name)) };

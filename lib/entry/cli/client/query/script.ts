@@ -6,10 +6,10 @@ async function scriptIn(file: string): Promise<string> {
   const { text, undecodable } = await readDecoded(name, file === '-' ? process.stdin : undefined);
   if (undecodable || text.includes('\0'))
     throw new UsageError({
-      en: `${name}: not text in UTF-8, UTF-16 or GBK. Save the script as UTF-8`,
-      zh: `${name}：不是 UTF-8、UTF-16 或 GBK 文本。请将脚本另存为 UTF-8`,
+      en: `${name}: not text in UTF-8, GBK, or UTF-16 with a byte order mark. Save the script as UTF-8`,
+      zh: `${name}：不是 UTF-8、GBK 或带 BOM 的 UTF-16 文本。请将脚本另存为 UTF-8`,
     });
-  return text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+  return text.replace(/\r\n?/g, '\n');
 }
 
 /** Returns the script from the argument, the file or standard input. Throws `UsageError`. */

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { parseJson } from './parse-json';
+
+test.each([
+  ['\n', 1, 'it is empty'],
+  ['{\n"a": 1\n\n', 2, 'it ends before the last closing bracket'],
+  ['{\n"a": [1],\n}', 2, 'remove the comma before the closing bracket'],
+  ['[1,\n]', 1, 'remove the comma before the closing bracket'],
+  ['{\n// hunter2\n}', 2, 'JSON does not allow comments'],
+  ['{\n# hunter2\n}', 2, 'JSON does not allow comments'],
+  ['{\n"a": hunter2}', 2, 'a name or a value is invalid; names and text need double quotes'],
+  ['{\n"a": }', 2, 'a value is missing or invalid; text needs double quotes'],
+  ['{\n1: 2}', 2, 'a name in double quotes is missing'],
+  ['{\n"a" "hunter2"}', 2, 'a colon is missing after the name'],
+  ['{"a": 1\r\n"b": "，"}', 2, 'a comma or a closing bracket is missing'],
+  ['{\n"a": "hunter2\n}', 2, 'a double quote is not closed'],
+  ['{\n"a": "C:\\hunter2"}', 2, 'a text has a tab or a single backslash; write \\t or \\\\ instead'],
+  ['{\n"a":\u00a01}', 2, 'it has a non-standard space (U+00A0)'],
+  ['{}\n{}', 2, 'there is more text after the end of the document'],
+])('%j is rejected with its line and cause, and is not quoted', (text, line, reason) => {
+  expect(() => parseJson('a.json', text)).toThrow(
+    expect.objectContaining({ text: expect.objectContaining({ en: `a.json:${line}: not JSON: ${reason}` }) }),
+  );
+});
+
+test('endless brackets get an ordinary error', () => {
+  expect(() => parseJson('a.json', '['.repeat(500_000))).toThrow('too many nested brackets');
+});
