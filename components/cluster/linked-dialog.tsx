@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { operationWords } from '@/components/operations/cluster-actions/words';
 import { lazily } from '@/components/ui/lazily';
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { ConnectDialog } from './connect-dialog';
 
 const NodeDrawer = lazily(() => import('@/components/monitoring/overview/node-drawer'));
@@ -21,7 +21,7 @@ interface Props {
   mayOperate: boolean;
 }
 
-const isOperation = (name: string | null): name is Operation => Object.hasOwn(operationWords, name ?? '');
+const isOperation = (name: string | null): name is OperateVerb => Object.hasOwn(operationWords, name ?? '');
 
 /** Opens what a link to Overview names: a node's details (`node`), an operation's `review`, or how to `connect`. */
 export default function LinkedDialog(props: Props) {

@@ -15,7 +15,7 @@ export interface Choices {
 
 type Input = Record<string, unknown>;
 
-interface Operation {
+interface OperationDraw {
   /** The default is 1. */
   weight?: number;
   /** It is drawn only once a run of this kind has succeeded. */
@@ -60,7 +60,7 @@ function changeOfNodes(choices: Choices): Input {
   return pick(changes);
 }
 
-export const OPERATIONS: Record<string, Operation> = {
+export const OPERATIONS: Record<string, OperationDraw> = {
   start: { input: someNodes },
   stop: { weight: 3, input: someNodes },
   restart: { weight: 4, input: someNodes },

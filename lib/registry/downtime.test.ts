@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { isHazard } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { nodesOf } from '@/lib/core/topology/nodes';
@@ -48,7 +48,7 @@ async function asked(known: typeof ha, { plan, findings }: ReturnType<typeof dec
   return [...findings, ...derived].map(({ rule, accept, severity }) => `${rule} ${accept ?? severity}`);
 }
 
-test.each<[Verb, string[] | undefined, string[]]>([
+test.each<[OperateVerb, string[] | undefined, string[]]>([
   ['start', undefined, []],
   ['stop', undefined, ['OPERATE-CONFIRM word']],
   ['restart', undefined, ['OPERATE-CONFIRM word']],
@@ -72,7 +72,7 @@ test.each([
 
 const threeCopies = knownCluster({ ...spec, controllerSettings: { dfsReplicationFactor: '3' } }, hosts(3));
 
-test.each<[Verb, string[] | undefined, string, string[], RegExp, typeof ha]>([
+test.each<[OperateVerb, string[] | undefined, string, string[], RegExp, typeof ha]>([
   ['rolling-restart', undefined, 'OFFLINE', [], /^Clients of .*in turn\. When the leader/, ha],
   ['rolling-restart', undefined, 'CRASH', ['OPERATE-LEADER'], /^All clients/, oneController],
   ['rolling-restart', ['datanode1'], 'CRASH', ['OPERATE-AWAY'], /Writes can fail/, threeCopies],
@@ -179,7 +179,7 @@ test.each([
   expect(derived.filter(isHazard).map(({ rule }) => rule)).toEqual(hazards);
 });
 
-test.each<[Verb, string[], string[]]>([
+test.each<[OperateVerb, string[], string[]]>([
   ['restart', ['controller1'], []],
   ['restart', ['controller1', 'controller2'], ['OPERATE-SILENT']],
   ['restart', ['controller1', 'datanode1'], ['OPERATE-SILENT']],
@@ -194,7 +194,7 @@ test.each<[Verb, string[], string[]]>([
   expect(derived.filter(isHazard).map(({ rule }) => rule)).toEqual(hazards);
 });
 
-test.each<[string, Verb, string[] | undefined, string[]]>([
+test.each<[string, OperateVerb, string[] | undefined, string[]]>([
   ['datanode1', 'restart', ['datanode2'], ['read']],
   ['datanode1', 'rolling-restart', undefined, ['read']],
   ['controller3', 'stop', ['controller2'], ['read']],

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { setUpByHand } from '@/e2e/support/typing';
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { tokenOf } from '@/lib/core/consent';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { review } from '@/lib/operations/operation';
@@ -31,7 +31,7 @@ export async function takeOverCluster(lines: string[]): Promise<string> {
   return onlyCluster();
 }
 
-export async function run(verb: Operation, aliases?: string[]): Promise<void> {
+export async function run(verb: OperateVerb, aliases?: string[]): Promise<void> {
   const id = await beginAccepting(
     operate(verb),
     { clusterId: await onlyCluster(), ...(aliases && { aliases }) },
@@ -40,9 +40,9 @@ export async function run(verb: Operation, aliases?: string[]): Promise<void> {
   expect((await ended(id)).error).toBeUndefined();
 }
 
-export const findings = async (verb: Operation, aliases?: string[]): Promise<Finding[]> =>
+export const findings = async (verb: OperateVerb, aliases?: string[]): Promise<Finding[]> =>
   (await review(operate(verb), { clusterId: await onlyCluster(), ...(aliases && { aliases }) })).findings;
-export const blockers = async (verb: Operation, aliases?: string[]): Promise<string[]> =>
+export const blockers = async (verb: OperateVerb, aliases?: string[]): Promise<string[]> =>
   (await findings(verb, aliases)).filter(forbids).map(({ rule, alias }) => `${rule} ${alias}`);
 
 export async function signInAs(username: string, work: () => Promise<void>): Promise<void> {

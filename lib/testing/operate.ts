@@ -1,6 +1,6 @@
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { forbids } from '@/lib/core/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { decide } from '@/lib/operations/operation';
@@ -13,7 +13,7 @@ import { consoleAccount, deployInput } from './sandbox';
 export interface OperateRequest {
   /** The deployed cluster. The default is the tutorial's. */
   spec?: ClusterSpec;
-  operation: Operation;
+  operation: OperateVerb;
   aliases?: string[];
   startAgents?: boolean;
 }

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
@@ -19,10 +19,10 @@ interface Props {
 }
 
 const icons = { start: Play, stop: Square, restart: RotateCw, 'rolling-restart': Layers };
-const operations: Operation[] = ['start', 'stop', 'restart', 'rolling-restart'];
+const operations: OperateVerb[] = ['start', 'stop', 'restart', 'rolling-restart'];
 
 /** Returns why an operation does not apply to the selection. */
-function reasonAgainst(operation: Operation, selected: NodeStatus[]): Text | undefined {
+function reasonAgainst(operation: OperateVerb, selected: NodeStatus[]): Text | undefined {
   if (operation === 'start' && selected.every(({ health }) => health === 'running'))
     return { en: 'All selected nodes are running', zh: '所选节点均在运行' };
   if (operation === 'stop' && selected.every(({ health }) => health === 'stopped'))
@@ -34,7 +34,7 @@ function reasonAgainst(operation: Operation, selected: NodeStatus[]): Text | und
 export function NodeActions({ clusterId, selected }: Props) {
   const t = useT();
   const { rolling } = useCapabilities();
-  const [chosen, setChosen] = useState<{ operation: Operation; aliases: string[] }>();
+  const [chosen, setChosen] = useState<{ operation: OperateVerb; aliases: string[] }>();
   return (
     <>
       {operations.map((operation) => {

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { LostTables } from './lost-tables';
@@ -16,7 +16,7 @@ const restartsServer: Text = {
 };
 
 /** What each operation does to a standalone server. */
-const serverLeads: Record<Operation, Text> = {
+const serverLeads: Record<OperateVerb, Text> = {
   start: {
     en: 'Deck starts the server and verifies that it responds.',
     zh: 'Deck 会启动该节点，并确认其响应正常。',
@@ -31,7 +31,7 @@ const serverLeads: Record<Operation, Text> = {
 
 interface Props {
   clusterId: string;
-  operation: Operation;
+  operation: OperateVerb;
   /** Absent = the whole cluster. */
   aliases?: string[];
   onClose: () => void;

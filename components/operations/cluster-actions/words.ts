@@ -1,9 +1,9 @@
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import type { Text } from '@/lib/core/text';
 import type { UnitOperation } from '@/lib/operations/services/operation';
 
 /** Labels of the buttons that start an operation. */
-export const operationWords: Record<Operation, Text> = {
+export const operationWords: Record<OperateVerb, Text> = {
   start: { en: 'Start', zh: '启动' },
   stop: { en: 'Stop', zh: '停止' },
   restart: { en: 'Restart', zh: '重启' },
@@ -11,7 +11,7 @@ export const operationWords: Record<Operation, Text> = {
 };
 
 /** What each operation does, in a sentence. */
-export const operationLeads: Record<Operation, Text> = {
+export const operationLeads: Record<OperateVerb, Text> = {
   start: { en: 'Nodes that are already running are not affected.', zh: '已在运行的节点不受影响。' },
   stop: {
     en: 'Deck shuts down each node cleanly. This can take several minutes.',

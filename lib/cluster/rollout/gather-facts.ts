@@ -12,7 +12,7 @@ import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { scalar } from '@/lib/protocols/dolphindb/values';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { FailedQueries } from './failed-queries';
-import type { OperateFacts, Operation } from './operate-facts';
+import type { OperateFacts, OperateVerb } from './operate-facts';
 import { strangerRefusal } from './refusals';
 import { askNodesInstead, reviewReplicas } from './review-replicas';
 import { nodeStatus } from './status-snapshot';
@@ -25,7 +25,7 @@ interface FactsInput {
   controllers: NodeArgs[];
   /** Their hosts are asked whether the nodes that the leader lists still run. */
   installations?: ResolvedInstallation[];
-  operation: Operation;
+  operation: OperateVerb;
   /** Nodes of the operation; absent = all. */
   aliases?: string[] | undefined;
   together?: string[][];

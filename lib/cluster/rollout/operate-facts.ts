@@ -2,7 +2,8 @@ import type { Finding } from '@/lib/core/finding';
 import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
 import type { Unanswered } from './failed-queries';
 
-export type Operation = 'start' | 'stop' | 'restart' | 'rolling-restart';
+/** The four operations of lib/operations/start-stop. Each is also the kind of its runs. */
+export type OperateVerb = 'start' | 'stop' | 'restart' | 'rolling-restart';
 
 /** The cluster's state when an operation is planned. */
 export interface OperateFacts extends Unanswered {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseServices, servicesCommand } from '@/lib/cluster/installations/process/systemd-host';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
-import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { quote } from '@/lib/core/commands/quote';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import type { Plan } from '@/lib/runs/plan';
@@ -31,7 +31,7 @@ function planned(operation: UnitOperation, update?: boolean): Plan {
 }
 const units = (operation: UnitOperation): Promise<Outcome> => runPlan(planned(operation), { connect });
 
-const operate = async (operation: Operation, aliases: string[]): Promise<Outcome> =>
+const operate = async (operation: OperateVerb, aliases: string[]): Promise<Outcome> =>
   runPlan(await allowedOperation({ spec, operation, aliases }), { connect });
 
 async function seen() {

@@ -4,14 +4,17 @@ import { hostsInMaintenance, keepsDown } from '@/lib/cluster/records/maintenance
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { agentsMustGoFirst } from '@/lib/cluster/revisions/restart-marks';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
-import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { containerGroups } from '@/lib/safety/next-start/containers/inspect';
 import { findHolds } from './stray-holds';
 
 /** The whole cluster goes down and comes up in the safe order, without regard to quorum and replicas. */
-export const isWhole = (verb: Verb, { spec }: ResolvedCluster, aliases: string[] | undefined): boolean =>
-  (!aliases || spec.nodes.length === 1) && verb !== 'rolling-restart';
+export const isWhole = (
+  verb: OperateVerb,
+  { spec }: ResolvedCluster,
+  aliases: string[] | undefined,
+): boolean => (!aliases || spec.nodes.length === 1) && verb !== 'rolling-restart';
 
 export interface OperateOptions {
   /** Without it, Deck asks the controllers now. */
@@ -21,7 +24,7 @@ export interface OperateOptions {
 }
 
 export async function gatherOperateFacts(
-  verb: Verb,
+  verb: OperateVerb,
   cluster: ResolvedCluster,
   aliases: string[] | undefined,
   { context, clusterCfg }: OperateOptions,

@@ -6,7 +6,7 @@ import {
   untoldGateFindings,
 } from '@/lib/cluster/rollout/gate-findings';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
-import type { Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import {
   agentRefusal,
   goneRefusal,
@@ -115,7 +115,7 @@ function hostFindings({ verb, it, nodes, skipped }: Scope): Finding[] {
   return [...found, ...skipped.map(verb === 'stop' ? stopSkips : startSkips)];
 }
 
-export function validate(verb: Verb, it: It): Finding[] {
+export function validate(verb: OperateVerb, it: It): Finding[] {
   const scope = scopeOf(verb, it);
   const { nodes } = scope;
   const ofHosts = hostFindings(scope);

@@ -1,5 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { canElect } from '@/lib/safety/skipped-hosts/skip';
@@ -8,7 +8,7 @@ import type { Case } from '../operation';
 
 /** An operation on the whole cluster leaves out hosts in maintenance, if the other `nodes` can work without them. */
 export function maintenanceFindings(
-  verb: Verb,
+  verb: OperateVerb,
   {
     state,
     input: { aliases },

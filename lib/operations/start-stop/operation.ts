@@ -1,4 +1,4 @@
-import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
@@ -9,21 +9,21 @@ import { validate } from './findings';
 import { planRestart, planRollingRestart, planStart, planStop } from './plan';
 import { Input, type It, type Scope, scopeOf } from './scope';
 
-const plans: Record<Verb, (scope: Scope) => PlanStage[]> = {
+const plans: Record<OperateVerb, (scope: Scope) => PlanStage[]> = {
   start: planStart,
   stop: planStop,
   restart: planRestart,
   'rolling-restart': planRollingRestart,
 };
 
-const verbs: Record<Verb, Text> = {
+const verbs: Record<OperateVerb, Text> = {
   start: { en: 'Start', zh: '启动' },
   stop: { en: 'Stop', zh: '停止' },
   restart: { en: 'Restart', zh: '重启' },
   'rolling-restart': { en: 'Rolling restart of', zh: '滚动重启' },
 };
 
-const policies: Record<Verb, RunPolicy> = {
+const policies: Record<OperateVerb, RunPolicy> = {
   start: { effect: 'start-stop', resumeAfter: ['none'] },
   stop: {
     effect: 'start-stop',
@@ -36,7 +36,7 @@ const policies: Record<Verb, RunPolicy> = {
   },
 };
 
-function titleOf(verb: Verb, { cluster: { name }, input: { aliases } }: It): Text {
+function titleOf(verb: OperateVerb, { cluster: { name }, input: { aliases } }: It): Text {
   const { en, zh } = verbs[verb];
   if (!aliases) return { en: `${en} ${name}`, zh: `${zh} ${name}` };
   const some = aliases.slice(0, 3);
@@ -57,7 +57,7 @@ const restarted = {
   },
 };
 
-const declared: Record<Verb, Pick<Operation<Input, unknown>, 'help' | 'outcome' | 'result'>> = {
+const declared: Record<OperateVerb, Pick<Operation<Input, unknown>, 'help' | 'outcome' | 'result'>> = {
   start: {
     help: { summary: { en: 'Start nodes', zh: '启动节点' }, notes },
     outcome: {
@@ -90,7 +90,7 @@ const declared: Record<Verb, Pick<Operation<Input, unknown>, 'help' | 'outcome' 
 };
 
 /** Starts, stops or restarts selected nodes or the whole cluster in the safe order. */
-export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
+export const operate = (verb: OperateVerb): Operation<Input, OperateFacts> => ({
   kind: verb,
   policy: policies[verb],
   ...declared[verb],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { OperateFacts, Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { soundState } from '@/lib/state/layout';
 import { caseOf } from '@/lib/testing/case';
 import { withControllers, withHostsAway } from '@/lib/testing/operations/host-faults';
@@ -21,7 +21,7 @@ const well: OperateFacts = {
 };
 
 interface Options {
-  operation: Operation;
+  operation: OperateVerb;
   aliases?: string[];
   startAgents?: boolean;
 }
@@ -235,7 +235,7 @@ describe('notices', () => {
   });
 });
 
-test.each<[Operation, string[], string[]]>([
+test.each<[OperateVerb, string[], string[]]>([
   ['restart', ['datanode1'], []],
   ['restart', ['datanode1', 'datanode2'], ['OPERATE-LAST-REPLICA']],
   ['stop', ['datanode1'], ['OPERATE-LAST-REPLICA']],
@@ -252,7 +252,7 @@ describe('an unreachable host', () => {
   const off = withHostsAway(sound, [2]);
   const survivors = everything.filter((alias) => !alias.endsWith('3'));
 
-  test.each<[Operation, string[] | undefined, string]>([
+  test.each<[OperateVerb, string[] | undefined, string]>([
     ['start', undefined, 'START-HOST-SKIPPED'],
     ['stop', undefined, 'STOP-HOST-SKIPPED'],
     ['stop', survivors, 'STOP-HOST-SKIPPED'],

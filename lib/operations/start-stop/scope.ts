@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { ClusterContext } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
-import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import { agentFor, allNodes } from '@/lib/cluster/rollout/steps';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { holdsMetadata } from '@/lib/core/topology/roles';
@@ -24,7 +24,7 @@ export type Input = z.infer<typeof Input>;
 export type It = Case<Input, OperateFacts>;
 
 export interface Scope {
-  verb: Verb;
+  verb: OperateVerb;
   it: It;
   context: ClusterContext;
   /** The nodes that the operation acts on. */
@@ -56,7 +56,7 @@ function selectsSurvivors({ state, input: { aliases = [] } }: It): boolean {
   return endsService && running.every(({ alias }) => aliases.includes(alias));
 }
 
-export function scopeOf(verb: Verb, it: It): Scope {
+export function scopeOf(verb: OperateVerb, it: It): Scope {
   const context = contextOf(it.cluster);
   const chosen = it.input.aliases && new Set([...it.input.aliases, ...(it.facts.together ?? []).flat()]);
   const { maintained = [], leftOut = [] } = it.facts;
