@@ -5,8 +5,6 @@ import { db } from '@/lib/platform/db/client';
 import type { Redact } from './error-view';
 import { emitRunEvent } from './events';
 import { touchStep } from './live';
-import { LogCap } from './log-cap';
-import { logLines } from './log-lines';
 import { stored } from './retry-write';
 
 const BATCH_LINES = 200;
@@ -31,6 +29,79 @@ export interface RunLogOptions {
   redact: Redact;
   /** Lines kept for each step; the newest stay. */
   capLines: number;
+}
+
+/** Keeps a run's log bounded: each step's newest lines are kept, and a note replaces the older ones. */
+class LogCap {
+  private constructor(
+    private readonly runId: string,
+    private readonly capLines: number,
+    private readonly counts: Map<string | null, number>,
+  ) {}
+
+  /** Counts the stored lines, so that a resumed run keeps the same cap. */
+  static async open(runId: string, capLines: number): Promise<LogCap> {
+    const groups = await db().runLog.groupBy({ by: ['stepKey'], where: { runId }, _count: true });
+    return new LogCap(runId, capLines, new Map(groups.map((group) => [group.stepKey, group._count])));
+  }
+
+  /** Counts newly stored lines, and trims the steps that exceed the cap by a tenth. */
+  async added(rows: { stepKey: string | null }[]): Promise<void> {
+    for (const { stepKey } of rows) this.counts.set(stepKey, (this.counts.get(stepKey) ?? 0) + 1);
+    for (const stepKey of new Set(rows.map((row) => row.stepKey))) {
+      if ((this.counts.get(stepKey) ?? 0) > this.capLines * 1.1) await this.trim(stepKey);
+    }
+  }
+
+  private async trim(stepKey: string | null): Promise<void> {
+    const of = { runId: this.runId, stepKey };
+    const oldest = await db().runLog.findFirst({
+      where: of,
+      orderBy: { seq: 'desc' },
+      skip: this.capLines - 1,
+      select: { seq: true },
+    });
+    if (!oldest) return;
+    const kept = this.capLines - 1;
+    const note = {
+      text: `… earlier lines were dropped, showing the last ${kept}`,
+      zh: `… 较早的输出已省略，仅保留最后 ${kept} 行`,
+    };
+    await db().$transaction([
+      db().runLog.deleteMany({ where: { ...of, seq: { lt: oldest.seq } } }),
+      db().runLog.updateMany({ where: { ...of, seq: oldest.seq }, data: { ...note, stream: 'info' } }),
+    ]);
+    this.counts.set(stepKey, this.capLines);
+  }
+}
+
+const LINE_CHARS = 8 * 1024;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: terminal sequences are what is taken out.
+const TERMINAL = /\u001b(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007]*(?:\u0007|\u001b\\)|[@-Z\\-_])/g;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is taken out.
+const CONTROL = /[\u0000-\u0008\u000b-\u001f\u007f]/g;
+
+/**
+ * Splits text into log lines of at most 8 KiB, masking secrets first. Removes terminal sequences and keeps only the
+ * final state of progress bars. A `Text` yields both languages.
+ */
+function logLines(text: string | Text, redact: Redact): { text: string; zh?: string }[] {
+  if (typeof text === 'string') return linesOf(text, redact).map((line) => ({ text: line }));
+  const en = linesOf(text.en, redact);
+  const zh = linesOf(text.zh, redact);
+  return en.map((line, at) => ({ text: line, ...(zh[at] !== line && { zh: zh[at] ?? '' }) }));
+}
+
+function linesOf(text: string, redact: Redact): string[] {
+  const lines = redact(text.replace(TERMINAL, '')).split(/\r?\n/);
+  if (lines.length > 1 && lines.at(-1) === '') lines.pop();
+  return lines.map(cleanLine);
+}
+
+function cleanLine(line: string): string {
+  const shown = line.replace(/\r+$/, '').split('\r').at(-1) ?? '';
+  const plain = shown.replace(CONTROL, '');
+  return plain.length > LINE_CHARS ? `${plain.slice(0, LINE_CHARS)} …(+${plain.length - LINE_CHARS})` : plain;
 }
 
 /**

@@ -1,6 +1,7 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
+import { decodeConfig } from '@/lib/core/encoding/decode';
 import { isAppError } from '@/lib/core/errors';
 import { isHostFailure } from '@/lib/core/host-failures';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
@@ -8,14 +9,14 @@ import type { ActionContext, StepPreview } from './action';
 import { checksOf } from './checks';
 import { runRedactor } from './connections';
 import { productDeps, type RunDeps } from './deps';
+import { diffLines } from './diff';
 import { type Redact, runError } from './error-view';
 import type { Plan, PlanStage, PlanStep } from './plan';
 import { parsePlan } from './plan-schema';
-import { compareFile } from './preview-file';
 import { PreviewHosts } from './preview-hosts';
 import { bindStep, effectsOf } from './registry';
 import { settledOrLeft, stopScope } from './stop';
-import type { PlanDryRun, StepDryRun } from './view';
+import type { FileDiff, PlanDryRun, StepDryRun } from './view';
 
 const STEP_MS = 20_000;
 /** These say nothing about the step's outcome. */
@@ -97,6 +98,20 @@ interface Inspection {
   hosts: PreviewHosts;
   signal: AbortSignal;
   clusterRedact: Redact;
+}
+
+/** Compares the file that a step would write with its present content (absent: it would be new); secrets are masked in both. */
+function compareFile(
+  file: { path: string; content: string; mode?: number },
+  present: Buffer | undefined,
+  redact: Redact,
+): FileDiff {
+  const base = { path: file.path, ...(file.mode === undefined ? {} : { mode: file.mode }) };
+  const before = present && decodeConfig(present, file.path).text;
+  // Mask after comparing, so that a changed secret shows as a changed line.
+  const lines = diffLines(before ?? '', file.content).map((line) => ({ ...line, text: redact(line.text) }));
+  if (before === undefined) return { ...base, state: 'new', lines };
+  return { ...base, state: before === file.content ? 'same' : 'changed', lines };
 }
 
 async function dryRunStep(inspect: Inspection): Promise<StepDryRun> {

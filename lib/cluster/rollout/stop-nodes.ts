@@ -1,11 +1,14 @@
 import type { LedNodesArgs } from '@/lib/cluster/installations/args';
 import { pollNodes } from '@/lib/cluster/installations/process/node-progress';
+import { isRole } from '@/lib/cluster/installations/process/process-scan';
+import { processesOf } from '@/lib/cluster/installations/process/processes';
 import type { Running } from '@/lib/cluster/installations/process/running-nodes';
 import { collectEvidence } from '@/lib/cluster/installations/process/start-failure';
 import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { toAppError } from '@/lib/core/errors';
 import { namesOf } from '@/lib/core/topology/nodes';
@@ -14,7 +17,6 @@ import { stopNodes } from '@/lib/protocols/dolphindb/nodes';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 import { StopNodesArgs } from './args';
-import { betweenStarts } from './between-starts';
 import { withRoundSince } from './plan-time';
 import { askedAgain, stillOpen } from './round-steps';
 import { runningOf } from './running';
@@ -95,6 +97,25 @@ async function terminateAll(ctx: ActionContext, running: Running[]): Promise<voi
     await terminate(await hostOf(ctx, node.hostId), [process]);
     ctx.log(calledOn(`${node.alias}: kill -s TERM ${process.pid}`, node.address));
   }
+}
+
+/**
+ * Returns the aliases of those nodes without a process that the leader could start again (datanodeRestartInterval)
+ * unless it is told of the stop. A round starts its nodes itself.
+ */
+async function betweenStarts(ctx: ActionContext, args: StopNodesArgs, down: NodeArgs[]): Promise<string[]> {
+  if (args.round || args.again || args.bySignal) return [];
+  const withAgent = down.map(async (node) => {
+    const processes = await processesOf(await hostOf(ctx, node.hostId), node);
+    return processes.some(isRole('agent')) ? [node] : [];
+  });
+  const startable = (await Promise.all(withAgent)).flat();
+  const view = startable.length > 0 ? await askControllers(args.controllers) : undefined;
+  // After a move, the alias belongs to a node elsewhere.
+  const isListed = ({ alias, address, port }: NodeArgs) =>
+    view?.leader &&
+    view.nodes.some((row) => row.alias === alias && row.host === address && row.port === port);
+  return startable.filter(isListed).map(({ alias }) => alias);
 }
 
 /** Stops the data and compute nodes, through the leader where there is one, and waits until their processes are gone. */

@@ -1,3 +1,4 @@
+import { bystanderFindings, bystandersOf } from '@/lib/cluster/installations/launch/bystanders';
 import {
   notInheritedCommand,
   notInheritedFindings,
@@ -15,10 +16,12 @@ import {
   stopBlockers,
   stopNotes,
 } from '@/lib/cluster/installations/launch/stop-findings';
+import { launchStore } from '@/lib/cluster/installations/launch/store';
 import { groupOf, hasUnloadedEdits } from '@/lib/cluster/installations/launch/supervisor';
 import { groupKillFindings, unloadedEdits } from '@/lib/cluster/installations/launch/supervisor-findings';
 import { launcherName } from '@/lib/cluster/installations/launch/unknown-launchers';
 import { scanJobs, starterAtBoot, watchdogFindings } from '@/lib/cluster/installations/launch/watchdogs';
+import { oneOfEach } from '@/lib/cluster/installations/paths';
 import { serviceOf } from '@/lib/cluster/installations/process/compose';
 import { answers } from '@/lib/cluster/installations/process/node-watch';
 import { isRole } from '@/lib/cluster/installations/process/process-scan';
@@ -32,10 +35,10 @@ import { afresh } from '@/lib/core/async/answers';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import type { PreflightContext } from '@/lib/runs/action';
+import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import type { StopNodesArgs } from './args';
-import { bystanderPreflight } from './bystander-preflight';
-import { stepsBefore, stoppedBy } from './plan-position';
+import { nodesOfSteps, stepsBefore, stoppedBy } from './plan-position';
 import { runningOf } from './running';
 import { restartOutlook } from './start-preflight';
 import { timeZonePreflight } from './zone-preflight';
@@ -76,6 +79,25 @@ async function launcherNotes(
     ...(starter ? [notHeld(node, starter)] : []),
     ...(await restartOutlook(ctx, node, found)),
   ];
+}
+
+/** Reports the processes that use the installations of these nodes without being nodes of the cluster. */
+async function bystanderPreflight(ctx: PreflightContext, nodes: NodeArgs[]): Promise<Finding[]> {
+  const steps = planSteps(ctx.plan);
+  const acting = steps.filter((step) => [...effectsOf(step).stops, ...effectsOf(step).starts].length > 0);
+  const known = [...(await launchStore().nodes(ctx.clusterId)), ...nodesOfSteps(acting)];
+  const found = oneOfEach(nodes.filter(({ project }) => !project)).map(async (at) => {
+    const here = steps.filter(({ hostId }) => hostId === at.hostId);
+    const use = {
+      replacesBinaries: here.some((step) => effectsOf(step).replaces.includes(at.dir)),
+      holds: here.some((step) => effectsOf(step).holds && step.args.dir === at.dir),
+    };
+    // A run that has started needs only the blockers.
+    if (ctx.runId && !use.replacesBinaries && !use.holds) return [];
+    const own = known.filter(({ hostId, dir }) => hostId === at.hostId && dir === at.dir);
+    return bystanderFindings(at, await bystandersOf(await hostOf(ctx, at.hostId), at, own), use);
+  });
+  return (await Promise.all(found)).flat();
 }
 
 /** Checks that a controller or agent can be stopped without taking anything else down, and will stay stopped. */

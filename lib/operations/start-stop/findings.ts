@@ -1,4 +1,5 @@
 import { controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 import {
   controllersDownFindings,
   controllersHiddenFindings,
@@ -6,7 +7,7 @@ import {
   untoldGateFindings,
 } from '@/lib/cluster/rollout/gate-findings';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
-import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
+import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import {
   agentRefusal,
   goneRefusal,
@@ -21,10 +22,11 @@ import { hasMajority } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { electionRefusals, startSkips, stopSkips } from '@/lib/safety/skipped-hosts/findings';
+import { canElect } from '@/lib/safety/skipped-hosts/skip';
 import { quorumOf } from '@/lib/state/quorum';
-import { hostNeeded } from '@/lib/state/refusals/messages';
+import { hostNeeded, inMaintenanceRefusal } from '@/lib/state/refusals/messages';
 import { silentNodes, withServing } from '@/lib/state/worse-case';
-import { maintenanceFindings } from './maintenance';
+import type { Case } from '../operation';
 import { type It, loneOf, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
 import { holdFindings, strayHeld } from './stray-holds';
 
@@ -105,6 +107,37 @@ function gateFindings({ verb, it: { facts, state }, context, nodes }: Scope): Fi
     ? controllersHiddenFindings(down)
     : controllersDownFindings(down.filter(({ alias }) => !inContact.includes(alias)));
   return [...absent, ...untold, ...recoveryFindings(facts.chunks, unanswered)];
+}
+
+/** An operation on the whole cluster leaves out hosts in maintenance, if the other `nodes` can work without them. */
+function maintenanceFindings(
+  verb: OperateVerb,
+  {
+    state,
+    input: { aliases },
+    facts: { maintained = [] },
+  }: Case<{ aliases?: string[] | undefined }, OperateFacts>,
+  nodes: NodeArgs[],
+): Finding[] {
+  if (aliases)
+    return maintained
+      .filter((host) => verb !== 'stop' && host.aliases.some((alias) => aliases.includes(alias)))
+      .map(inMaintenanceRefusal);
+  const works =
+    verb === 'stop'
+      ? nodes.length > 0
+      : canElect(
+          state,
+          nodes.map(({ alias }) => alias),
+        );
+  if (!works || verb === 'rolling-restart') return maintained.map(inMaintenanceRefusal);
+  return maintained.map(({ name }) =>
+    finding.info('MAINTENANCE-SKIPPED', {
+      en: `${name} is in maintenance, so its nodes are left out.`,
+      zh: `${name} 正在维护，此操作不包含其节点。`,
+      remedy: { en: 'They start when the host leaves maintenance.', zh: '这些节点将在主机退出维护时启动。' },
+    }),
+  );
 }
 
 function hostFindings({ verb, it, nodes, skipped }: Scope): Finding[] {
