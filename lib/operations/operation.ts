@@ -22,7 +22,7 @@ import type { PlanPreview, PlanSummary, StageOutline } from '@/lib/runs/outline-
 import type { Plan } from '@/lib/runs/plan';
 import { preflightPlan } from '@/lib/runs/preflight';
 import type { ReviewContext } from '@/lib/runs/review-context';
-import { noteReviewed } from '@/lib/safety/keep-serving/look-again';
+import { noteReviewed } from '@/lib/safety/keep-serving/recheck';
 import { requireNotDestroyed, withRefusals } from '@/lib/safety/state-guard';
 import { mayPreload } from '@/lib/safety/work-review/later-starts';
 import { reviewWork } from '@/lib/safety/work-review/review';
@@ -34,12 +34,12 @@ import { blockedAgentFindings } from './review/blocked-agents';
 import { downtimeFindings } from './review/downtime';
 import { expectedDuration } from './review/duration';
 import { endedWork } from './review/ended-work';
-import { foresee } from './review/foresee';
 import { withLayoutDowntime } from './review/layout-downtime';
 import { lostAddressFindings, withPresentLabels } from './review/lost-address';
 import type { Outlook } from './review/outlook';
+import { foresee } from './review/predict-outcome';
 import { auditedRefusal, refusalFor } from './review/refusal';
-import { untoldMembers } from './review/untold-members';
+import { untoldMembers } from './review/unknown-members';
 import { afterWaivers } from './review/waivers';
 import { watchedOnly } from './review/watched-only';
 

@@ -19,7 +19,9 @@ vi.mock('@/lib/cluster/state/fresh', () => ({
 vi.mock('@/lib/operations/review/arrivals', () => ({ arrivalFindings: async () => [] }));
 vi.mock('@/lib/operations/review/downtime', () => ({ downtimeFindings: () => [] }));
 vi.mock('@/lib/operations/review/duration');
-vi.mock('@/lib/operations/review/foresee', () => ({ foresee: async () => ({ notes: [], summary: {} }) }));
+vi.mock('@/lib/operations/review/predict-outcome', () => ({
+  foresee: async () => ({ notes: [], summary: {} }),
+}));
 vi.mock('@/lib/runs/create');
 vi.mock('@/lib/runs/preview');
 vi.mock('@/lib/operations/review/ended-work', () => ({ endedWork: async () => [] }));

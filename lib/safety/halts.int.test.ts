@@ -17,7 +17,7 @@ import { outcome } from '@/lib/testing/outcome';
 import { storeCluster } from '@/lib/testing/rows';
 import { planOf } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { lookAgain } from './keep-serving/look-again';
+import { lookAgain } from './keep-serving/recheck';
 import { accountsUndone } from './rewind/findings';
 import * as present from './rewind/present';
 import * as points from './rewind/rewind-point';

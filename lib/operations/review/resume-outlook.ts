@@ -9,9 +9,9 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { openFindings } from '@/lib/runs/rules';
 import { agentFindings } from '@/lib/safety/keep-serving/agents';
-import { servedDowntimes, worseFindings } from '@/lib/safety/keep-serving/look-again';
+import { servedDowntimes, worseFindings } from '@/lib/safety/keep-serving/recheck';
 import { outageFindings, silentFindings, unstableFindings } from './downtime';
-import { foresee } from './foresee';
+import { foresee } from './predict-outcome';
 
 /** Applies the rest of a run to the present state, which may have lost nodes since the run's review. */
 export async function foreseeResume(

@@ -4,8 +4,8 @@ import type { PlanStep } from '@/lib/runs/plan';
 import 'server-only';
 import { effectsOf } from '@/lib/runs/registry';
 import type { SafetyRule } from '@/lib/runs/rules';
-import { bringBack, noteStopping } from './bring-back';
-import { lookAgain, servedDowntimes } from './look-again';
+import { lookAgain, servedDowntimes } from './recheck';
+import { bringBack, noteStopping } from './restart-stopped';
 
 const STILL_SERVE: Text = {
   en: 'The nodes that this stop relies on still serve.',
