@@ -115,8 +115,8 @@ test('a request stays valid when a new version of Deck rewords its steps', async
   const plan = vi.mocked(operations.restart.plan);
   const original = plan.getMockImplementation();
   const title = { en: 'Reworded', zh: '新的标题' };
-  plan.mockImplementation((it) =>
-    original(it).map((stage) => ({
+  plan.mockImplementation((opCase) =>
+    original(opCase).map((stage) => ({
       ...stage,
       title,
       steps: stage.steps.map((step) => ({ ...step, title })),
@@ -133,8 +133,8 @@ test.each([
 ])('a stored fingerprint that includes the titles is checked against %s plan', async (_, args, state) => {
   const which = await approvedForLater();
   const fixed = { id: '00000000-0000-4000-8000-000000000000', at: '2000-01-01T00:00:00.000Z' };
-  const { it } = await examineWhole(operations.restart, { clusterId: scene.clusterId });
-  const { plan } = decide(operations.restart, { ...it, ...fixed });
+  const { opCase } = await examineWhole(operations.restart, { clusterId: scene.clusterId });
+  const { plan } = decide(operations.restart, { ...opCase, ...fixed });
   const fingerprint = sha256(JSON.stringify(plan, (key, value) => (key === 'timeoutMs' ? 0 : value)));
   const where = { id: which.id };
   const payload = { ...payloadOf(await db().changeRequest.findUniqueOrThrow({ where })), fingerprint };

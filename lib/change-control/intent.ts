@@ -107,7 +107,7 @@ async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promi
       const blockers = examined.findings.filter(forbids);
       if (blockers.some(({ rule }) => OUTDATED.includes(rule))) throw planChanged();
       if (blockers.length > 0) throw refusalOf(blockers);
-      return decide(operation, { ...examined.it, ...FIXED }).plan;
+      return decide(operation, { ...examined.opCase, ...FIXED }).plan;
     },
     requireConsent: (consent, actor) => requireConsent(operation, examined, consent, actor),
     start: (actor, clearance, also) => startExamined(operation, examined, actor, { clearance, also }),

@@ -59,33 +59,33 @@ export interface Operation<I extends Asked, F, S = undefined> extends RunDeclara
   /** A typical input, without the cluster. Words in capitals stand for ids. A test parses it. */
   example: { [Field in keyof I]?: unknown };
   input: z.ZodType<I>;
-  title(it: Case<I, F>): Text;
+  title(opCase: Case<I, F>): Text;
   /** Finds the hosts that have another SSH address, before anything else contacts them. Read-only. */
   locate?(cluster: ResolvedCluster, input: I): Promise<Located>;
   /** Queries the cluster, hosts and database. Read-only. A failure to respond is recorded as a fact, not thrown. */
   gatherFacts(cluster: ResolvedCluster, input: I, context: ReviewContext, located?: Located): Promise<F>;
   /** Returns blockers, findings to confirm, and notes. Pure. */
-  validate(it: Case<I, F>): Finding[];
+  validate(opCase: Case<I, F>): Finding[];
   /** Returns the stages, assuming that every confirmation is given. Pure. */
-  plan(it: Case<I, F>): PlanStage[];
+  plan(opCase: Case<I, F>): PlanStage[];
   /** Returns what must be settled before a plan that is not empty, such as the rehearsal of backups. Read-only. */
-  prerequisites?(it: Case<I, F>): Promise<Prerequisites> | undefined;
+  prerequisites?(opCase: Case<I, F>): Promise<Prerequisites> | undefined;
   /** Returns the config files that restarted nodes will read, if the run changes them. Pure. */
-  nextConfig?(it: Case<I, F>): NextConfig;
+  nextConfig?(opCase: Case<I, F>): NextConfig;
   /** Returns the layout and the config files that the run leaves, if its steps do not tell. Pure. */
-  leaves?(it: Case<I, F>): PlannedConfig | undefined;
+  leaves?(opCase: Case<I, F>): PlannedConfig | undefined;
   /** Returns whether the user chose to stop the service. Otherwise an outage needs the cluster's name, or is a hazard beside a fault. Pure. */
-  asksForOutage?(it: Case<I, F>): boolean;
+  asksForOutage?(opCase: Case<I, F>): boolean;
   /** Returns the lines of the summary that the input makes more exact than the plan does. Pure. */
-  summary?(it: Case<I, F>, findings: Finding[]): Partial<PlanSummary>;
+  summary?(opCase: Case<I, F>, findings: Finding[]): Partial<PlanSummary>;
   /** Its input runs as shell commands on hosts, so it needs the Deck-wide role that adding a host needs. */
   shellAccess?: true;
   /** It finds out itself which hosts Deck can sign in to, so it may use one that was only monitored. */
   checksLogins?: true;
   /** Returns whether the run turns a draft into a deployed cluster. Pure. */
-  complete?(it: Case<I, F>): boolean;
+  complete?(opCase: Case<I, F>): boolean;
   /** Returns the data for the operation-specific part of the dialog. Pure. */
-  show?(it: Case<I, F>): S;
+  show?(opCase: Case<I, F>): S;
   /** Stores rows in the transaction that creates the run. */
-  record?(tx: Tx, it: Case<I, F>, run: { id: string; actor: Actor }): Promise<void>;
+  record?(tx: Tx, opCase: Case<I, F>, run: { id: string; actor: Actor }): Promise<void>;
 }

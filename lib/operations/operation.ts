@@ -58,7 +58,7 @@ export interface Review<S> {
 
 /** An operation's case with its findings and plan. */
 interface Examined<I, F> {
-  it: Case<I, F>;
+  opCase: Case<I, F>;
   findings: Finding[];
   word: string | undefined;
   plan: Plan;
@@ -68,15 +68,15 @@ interface Examined<I, F> {
 /** Validates a case and plans it. The plan has no stages while there is a blocker. Pure. */
 export function decide<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
-  it: Case<I, F>,
+  opCase: Case<I, F>,
 ): { findings: Finding[]; plan: Plan } {
-  const evaluated = operation.validate(it);
-  const requested = evaluated.some(forbids) ? [] : operation.plan(it);
-  const barred = operation.checksLogins ? [] : watchedOnly(it.cluster, requested);
+  const evaluated = operation.validate(opCase);
+  const requested = evaluated.some(forbids) ? [] : operation.plan(opCase);
+  const barred = operation.checksLogins ? [] : watchedOnly(opCase.cluster, requested);
   const findings = [...evaluated, ...barred];
-  const stages = barred.length > 0 ? [] : withOwnCommands(requested, it.cluster.decisions);
-  const plan: Plan = { version: 1, kind: operation.kind, title: operation.title(it), stages };
-  return { findings, plan: operation.complete?.(it) ? { ...plan, complete: true } : plan };
+  const stages = barred.length > 0 ? [] : withOwnCommands(requested, opCase.cluster.decisions);
+  const plan: Plan = { version: 1, kind: operation.kind, title: operation.title(opCase), stages };
+  return { findings, plan: operation.complete?.(opCase) ? { ...plan, complete: true } : plan };
 }
 
 async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I, guesses?: Guesses) {
@@ -90,40 +90,40 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   const state = await freshState(cluster, { views, guesses });
   const context = { state, views };
   const facts = await operation.gatherFacts(cluster, input, context, located);
-  const it = { id: randomUUID(), at, cluster, state, input, facts };
-  const decided = decide(operation, it);
-  const first = decided.plan.stages.length > 0 ? await operation.prerequisites?.(it) : undefined;
+  const opCase = { id: randomUUID(), at, cluster, state, input, facts };
+  const decided = decide(operation, opCase);
+  const first = decided.plan.stages.length > 0 ? await operation.prerequisites?.(opCase) : undefined;
   const gate = first ?? { findings: [], stages: [] };
   const findings = [...decided.findings, ...gate.findings];
   const stages = gate.findings.some(forbids) ? [] : [...gate.stages, ...decided.plan.stages];
   const plan = { ...decided.plan, stages };
-  return { it, findings, word: wordFor(findings, cluster.name), plan, context };
+  return { opCase, findings, word: wordFor(findings, cluster.name), plan, context };
 }
 
 /** These checks do not depend on each other, so they run together. */
 async function checkPlan<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
-  it: Case<I, F>,
+  opCase: Case<I, F>,
   plan: Plan,
   known: Finding[],
   context: ReviewContext,
 ): Promise<{ findings: Finding[]; summary: PlanSummary; outlook: Outlook }> {
-  const { cluster } = it;
-  const next = operation.nextConfig?.(it);
+  const { cluster } = opCase;
+  const next = operation.nextConfig?.(opCase);
   const [ahead, onHosts, asRecorded, duration, ended, agents] = await Promise.all([
-    foresee(it, plan, { known, target: operation.leaves?.(it) }),
+    foresee(opCase, plan, { known, target: operation.leaves?.(opCase) }),
     preflightPlan(cluster.id, plan, context),
     reviewWork(cluster, plan, context, { next }),
     expectedDuration(cluster.id, plan),
     endedWork(cluster.id, plan),
-    blockedAgentFindings(cluster, it.state, plan),
+    blockedAgentFindings(cluster, opCase.state, plan),
   ]);
   const seen = ahead.summary.handEdits?.map((edit) => JSON.stringify(edit)) ?? [];
   // A hand edit may be the only thing that preloads plugins.
   const isNew = mayPreload(cluster, { seen }) && !mayPreload(cluster, { next });
   const ofWork = isNew ? await reviewWork(cluster, plan, context, { next, seen }) : asRecorded;
   const arrivals = await arrivalFindings(cluster, ahead.after, plan);
-  const downtime = downtimeFindings(cluster, ahead.outlook, known, operation.asksForOutage?.(it));
+  const downtime = downtimeFindings(cluster, ahead.outlook, known, operation.asksForOutage?.(opCase));
   return {
     findings: [...arrivals, ...downtime, ...onHosts, ...ofWork, ...ended, ...agents, ...ahead.notes],
     summary: { ...ahead.summary, ...(duration && { duration }) },
@@ -140,7 +140,7 @@ async function examinePlan<I extends Asked, F, S>(
   const { context, ...examined } = await examine(operation, input, guesses);
   const { plan } = examined;
   const request = { operation: operation.name ?? operation.kind, input };
-  const { state } = examined.it;
+  const { state } = examined.opCase;
   const findings = [
     ...withRefusals(state, request, examined),
     ...untoldMembers(state, plan),
@@ -150,9 +150,9 @@ async function examinePlan<I extends Asked, F, S>(
   const before = await compatibilityFindings(input.clusterId, plan);
   const checked = before.some(forbids)
     ? undefined
-    : await checkPlan(operation, examined.it, plan, findings, context);
+    : await checkPlan(operation, examined.opCase, plan, findings, context);
   const more = [...before, ...(checked?.findings ?? [])];
-  const { cluster } = examined.it;
+  const { cluster } = examined.opCase;
   const found = await afterWaivers(cluster, [
     ...more.filter(forbids),
     ...findings,
@@ -191,10 +191,10 @@ export async function review<I extends Asked, F, S>(
 /** Returns the review that the user sees for an examined operation. Pure. */
 export function reviewOf<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
-  { it, findings, word, plan, summary }: Examined<I, F>,
+  { opCase, findings, word, plan, summary }: Examined<I, F>,
 ): Review<S> {
-  const shown = operation.show?.(it);
-  const own = summary && !findings.some(forbids) && (operation.summary?.(it, findings) ?? {});
+  const shown = operation.show?.(opCase);
+  const own = summary && !findings.some(forbids) && (operation.summary?.(opCase, findings) ?? {});
   const opening = own && { summary: { ...summary, ...(own.interrupts && { clients: undefined }), ...own } };
   return { ...opening, findings, stages: outlineOf(plan), ...(word && { word }), ...(shown && { shown }) };
 }
@@ -221,16 +221,16 @@ export async function dryRun<I extends Asked, F, S>(
 /** If a finding is blocking or unaccepted, audits the rejection and throws with that finding's rule. */
 export async function requireConsent<I extends Asked, F, S>(
   { kind }: Operation<I, F, S>,
-  { it, findings, plan }: Examined<I, F>,
+  { opCase, findings, plan }: Examined<I, F>,
   consent: Consent,
   actor: Actor,
 ): Promise<void> {
   const shown = forRole(findings, actor.role);
-  const refused = refusalFor(shown, consent, it.cluster.name);
+  const refused = refusalFor(shown, consent, opCase.cluster.name);
   if (!refused) return;
-  const asked = auditedStart(it.input);
+  const asked = auditedStart(opCase.input);
   const why = auditedRefusal(refused, shown);
-  await auditRefused({ clusterId: it.cluster.id, kind, plan, actor, asked }, it.cluster.name, why);
+  await auditRefused({ clusterId: opCase.cluster.id, kind, plan, actor, asked }, opCase.cluster.name, why);
   throw refused;
 }
 
@@ -240,18 +240,27 @@ export async function requireConsent<I extends Asked, F, S>(
  */
 export function startExamined<I extends Asked, F, S>(
   { kind, record, show }: Operation<I, F, S>,
-  { it, plan, findings }: Examined<I, F>,
+  { opCase, plan, findings }: Examined<I, F>,
   actor: Actor,
   { clearance, also }: Pick<CreateRunInput, 'clearance' | 'also'> = {},
 ): Promise<string> {
   const rows = async (tx: Tx, id: string) => {
-    await record?.(tx, it, { id, actor });
-    await noteReviewed(tx, id, plan, it.state);
+    await record?.(tx, opCase, { id, actor });
+    await noteReviewed(tx, id, plan, opCase.state);
     await also?.(tx, id);
   };
   const accepted = tokensOf(findings);
-  const asked = auditedStart(it.input, show?.(it));
-  return createRun({ clusterId: it.cluster.id, kind, plan, accepted, actor, asked, clearance, also: rows });
+  const asked = auditedStart(opCase.input, show?.(opCase));
+  return createRun({
+    clusterId: opCase.cluster.id,
+    kind,
+    plan,
+    accepted,
+    actor,
+    asked,
+    clearance,
+    also: rows,
+  });
 }
 
 /** Reviews again, starts the run and returns its id. For Deck's own jobs: users go through `startOperation`, which can also wait for approval. */

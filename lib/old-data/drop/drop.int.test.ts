@@ -82,8 +82,8 @@ test('a confirmation covers only the partitions and versions that were reviewed'
 });
 
 test('the server itself refuses a call that arrives after a write', async () => {
-  const { it } = await examineWhole(dropPartitions, input('2024-01-02'));
-  const ticks = it.facts.found?.selection.tables.find(({ table }) => table === 'ticks');
+  const { opCase } = await examineWhole(dropPartitions, input('2024-01-02'));
+  const ticks = opCase.facts.found?.selection.tables.find(({ table }) => table === 'ticks');
   if (!ticks) throw new Error('nothing was selected');
   await write('2024.01.01');
   const drop = (session: Parameters<typeof dropUnchanged>[0]) =>

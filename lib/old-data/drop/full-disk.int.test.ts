@@ -181,8 +181,8 @@ const backedUp = async () => {
 
 test('a drop reads the files that it relies on, and stops if their content has changed', async () => {
   const point = await backedUp();
-  const { it } = await examineWhole(dropPartitions, input(6));
-  const [first, second] = it.facts.found.selection.chunks;
+  const { opCase } = await examineWhole(dropPartitions, input(6));
+  const [first, second] = opCase.facts.found.selection.chunks;
   const spoil = ({ id }) =>
     onHost(
       0,

@@ -25,9 +25,9 @@ const Input = z.object({
   name: z.string().min(1).max(200),
   value: z.preprocess((value) => coerce(value, { type: 'string' }), z.string().trim().min(1).max(1000)),
 });
-type It = Pick<Case<z.infer<typeof Input>, unknown>, 'cluster' | 'input'>;
+type OnlineCase = Pick<Case<z.infer<typeof Input>, unknown>, 'cluster' | 'input'>;
 
-const chosen = ({ cluster, input }: It) =>
+const chosen = ({ cluster, input }: OnlineCase) =>
   cluster.installations.flatMap(nodesIn).filter(({ alias }) => input.aliases.includes(alias));
 
 function unknownName(name: string): Text {
@@ -40,8 +40,8 @@ function unknownName(name: string): Text {
   };
 }
 
-function problemOf(it: It): Text | undefined {
-  const { name, value } = it.input;
+function problemOf(opCase: OnlineCase): Text | undefined {
+  const { name, value } = opCase.input;
   if (!isKnownName(name)) return unknownName(name);
   const found = parameter(name);
   if (!found?.onlineEffective)
@@ -49,15 +49,15 @@ function problemOf(it: It): Text | undefined {
       en: `${name} takes effect only when a node starts.`,
       zh: `${name} 只在节点启动时生效，不能在线修改。`,
     };
-  if (chosen(it).length === 0)
+  if (chosen(opCase).length === 0)
     return { en: 'Select at least one node of this cluster.', zh: '请至少选择本集群的一个节点。' };
   return checkValue(found, value)?.text;
 }
 
-function titleOf(it: It): Text {
-  const { name, value } = it.input;
+function titleOf(opCase: OnlineCase): Text {
+  const { name, value } = opCase.input;
   const shown = `${name}=${shownValue(name, value)}`;
-  const { length } = chosen(it);
+  const { length } = chosen(opCase);
   return {
     en: `Set ${shown} on ${counted(length, 'running node')}`,
     zh: `在 ${length} 个运行中的节点上设置 ${shown}`,
@@ -100,12 +100,12 @@ export const setOnline: Operation<z.infer<typeof Input>, Finding[]> = {
     const [view, context] = await Promise.all([configView(cluster.id), lintContext(cluster.id)]);
     return onlineErrors(cluster.spec, view.documents, context, input);
   },
-  validate(it) {
-    const message = problemOf(it);
-    return message ? [finding.error('CONFIG-ONLINE-REFUSED', message)] : it.facts;
+  validate(opCase) {
+    const message = problemOf(opCase);
+    return message ? [finding.error('CONFIG-ONLINE-REFUSED', message)] : opCase.facts;
   },
-  plan(it) {
-    const steps = chosen(it).map((node) => onlineStep(it.cluster.id, node, [it.input], false));
-    return [stage('set-online', titleOf(it), steps)];
+  plan(opCase) {
+    const steps = chosen(opCase).map((node) => onlineStep(opCase.cluster.id, node, [opCase.input], false));
+    return [stage('set-online', titleOf(opCase), steps)];
   },
 };

@@ -54,7 +54,7 @@ export interface Facts {
   /** Questions about new data directories that hold files. */
   used?: Finding[];
 }
-type It = Case<ConfigChange, Facts>;
+type ConfigCase = Case<ConfigChange, Facts>;
 
 /** The Raft group stores neither comments nor blank lines, so they are removed from its config files. */
 const asWritten = ({ spec }: ResolvedCluster, key: string, text: string) =>
@@ -156,9 +156,9 @@ export async function gatherConfigFacts(
   };
 }
 
-function validate({ facts, ...it }: It): Finding[] {
+function validate({ facts, ...opCase }: ConfigCase): Finding[] {
   const { view, changes, copies, review, errors, rolling } = facts;
-  const unknown = it.input.documents.filter(({ key }) => !view.documents.some((now) => now.key === key));
+  const unknown = opCase.input.documents.filter(({ key }) => !view.documents.some((now) => now.key === key));
   const unwritable = view.documents.filter(
     ({ key, source }) => source === 'stored' && changes.some((change) => change.key === key),
   );
@@ -168,8 +168,8 @@ function validate({ facts, ...it }: It): Finding[] {
     )
     .join('\n');
   const [error] = errors;
-  const input = { clusterId: it.cluster.id, aliases: rolling?.aliases };
-  const refusal = identityRefusal(it.cluster.spec, facts.stored, changes);
+  const input = { clusterId: opCase.cluster.id, aliases: rolling?.aliases };
+  const refusal = identityRefusal(opCase.cluster.spec, facts.stored, changes);
   return [
     ...(refusal ? [findingOf(refusal)] : []),
     ...unknown.map(({ key }) =>
@@ -192,7 +192,7 @@ function validate({ facts, ...it }: It): Finding[] {
         },
       }),
     ),
-    ...unwritable.map((document) => unwritableFinding(document, it.cluster.spec.ha)),
+    ...unwritable.map((document) => unwritableFinding(document, opCase.cluster.spec.ha)),
     ...(error
       ? [
           finding.error('CONFIG-FINDINGS', {
@@ -213,13 +213,13 @@ function validate({ facts, ...it }: It): Finding[] {
     ...(facts.used ?? []),
     ...changes.flatMap(unresolvedMasks),
     ...overriddenFindings(review.overridden),
-    ...(it.cluster.spec.ha ? changes.filter(({ key }) => isGroupKey(key)).flatMap(lossyLines) : []),
-    ...(rolling ? restartOf(it.cluster).validate({ ...it, input, facts: rolling.seen }) : []),
+    ...(opCase.cluster.spec.ha ? changes.filter(({ key }) => isGroupKey(key)).flatMap(lossyLines) : []),
+    ...(rolling ? restartOf(opCase.cluster).validate({ ...opCase, input, facts: rolling.seen }) : []),
   ];
 }
 
-function plan({ facts, ...it }: It) {
-  const { cluster, id, at, input } = it;
+function plan({ facts, ...opCase }: ConfigCase) {
+  const { cluster, id, at, input } = opCase;
   const { number, changes, copies, review, marked, rolling } = facts;
   const context = contextOf(cluster);
   const revision = { id, number };
@@ -231,7 +231,7 @@ function plan({ facts, ...it }: It) {
   return [
     ...writeStages({ context, ha: cluster.spec.ha, revision, changes, copies, restart: marked, online, at }),
     ...onlineStages(context, input.online ? review.online : []),
-    ...(rolling ? restartOf(cluster).plan({ ...it, input: again, facts: rolling.seen }) : []),
+    ...(rolling ? restartOf(cluster).plan({ ...opCase, input: again, facts: rolling.seen }) : []),
   ];
 }
 

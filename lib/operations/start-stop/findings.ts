@@ -27,11 +27,11 @@ import { quorumOf } from '@/lib/state/quorum';
 import { hostNeeded, inMaintenanceRefusal } from '@/lib/state/refusals/messages';
 import { silentNodes, withServing } from '@/lib/state/worse-case';
 import type { Case } from '../operation';
-import { type It, loneOf, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
+import { loneOf, type OperateCase, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
 import { holdFindings, strayHeld } from './stray-holds';
 
 /** Names the nodes that restart although they were not chosen. */
-function neighbourFindings({ input, facts }: It): Finding[] {
+function neighbourFindings({ input, facts }: OperateCase): Finding[] {
   const covers = (facts.together ?? []).flatMap(([, ...led]) =>
     led.filter((alias) => input.aliases?.includes(alias) === false),
   );
@@ -50,28 +50,28 @@ function neighbourFindings({ input, facts }: It): Finding[] {
   ];
 }
 
-function quorumRefusals({ verb, it, context, nodes }: Scope): Finding[] {
+function quorumRefusals({ verb, opCase, context, nodes }: Scope): Finding[] {
   const all = controllersOf(context);
   const chosen = ofRole(nodes, 'controller');
   if (chosen.length === 0 || verb === 'start') return [];
-  const now = quorumOf(it.state);
+  const now = quorumOf(opCase.state);
   // There is no majority to lose. The run's own check covers an election that is under way.
   if (now.majority === 'no') return [];
   if (all.length < 2) return verb === 'stop' ? [majorityRefusal(chosen, 0, 1)] : [];
   for (const away of verb === 'rolling-restart' ? chosen.map((node) => [node]) : [chosen]) {
     const leaving = away.map(({ alias }) => alias);
-    const left = quorumOf(it.state, leaving);
+    const left = quorumOf(opCase.state, leaving);
     // To rely on a silent controller is a hazard, which the user can accept.
-    const hoped = quorumOf(withServing(it.state, silentNodes(it.state)), leaving);
+    const hoped = quorumOf(withServing(opCase.state, silentNodes(opCase.state)), leaving);
     if (hoped.majority !== 'yes' && left.inContact.length < now.inContact.length)
-      return [majorityRefusal(away, left.inContact.length, all.length, it.facts.cutOff)];
+      return [majorityRefusal(away, left.inContact.length, all.length, opCase.facts.cutOff)];
   }
   return [];
 }
 
-function startRefusals({ verb, it, context, nodes, agents }: Scope): Finding[] {
+function startRefusals({ verb, opCase, context, nodes, agents }: Scope): Finding[] {
   const led = nodes.filter(isWorker);
-  const { facts, input } = it;
+  const { facts, input } = opCase;
   const rolling = verb === 'rolling-restart';
   if (verb === 'stop' || (led.length === 0 && !rolling)) return [];
   const controllers = controllersOf(context);
@@ -92,7 +92,7 @@ function startRefusals({ verb, it, context, nodes, agents }: Scope): Finding[] {
 }
 
 /** Returns what the gates of a rolling restart would wait for. A controller that is down passes no gate itself. */
-function gateFindings({ verb, it: { facts, state }, context, nodes }: Scope): Finding[] {
+function gateFindings({ verb, opCase: { facts, state }, context, nodes }: Scope): Finding[] {
   const controllers = controllersOf(context);
   const down = controllers.filter(({ alias }) => !facts.controllersUp.includes(alias));
   const isGated = nodes.some((node) => !down.some(({ alias }) => alias === node.alias));
@@ -140,28 +140,28 @@ function maintenanceFindings(
   );
 }
 
-function hostFindings({ verb, it, nodes, skipped }: Scope): Finding[] {
+function hostFindings({ verb, opCase, nodes, skipped }: Scope): Finding[] {
   if (nodes.length === 0 && skipped.length > 0) return skipped.map(hostNeeded);
-  const noElection = verb === 'start' ? electionRefusals(it.state, skipped) : [];
-  const found = [...maintenanceFindings(verb, it, nodes), ...noElection];
+  const noElection = verb === 'start' ? electionRefusals(opCase.state, skipped) : [];
+  const found = [...maintenanceFindings(verb, opCase, nodes), ...noElection];
   if (found.some(forbids)) return found.filter(forbids);
   return [...found, ...skipped.map(verb === 'stop' ? stopSkips : startSkips)];
 }
 
-export function validate(verb: OperateVerb, it: It): Finding[] {
-  const scope = scopeOf(verb, it);
+export function validate(verb: OperateVerb, opCase: OperateCase): Finding[] {
+  const scope = scopeOf(verb, opCase);
   const { nodes } = scope;
   const ofHosts = hostFindings(scope);
   if (ofHosts.some(forbids)) return ofHosts;
-  const known = new Set(it.cluster.spec.nodes.map(({ alias }) => alias));
-  const missing = it.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
+  const known = new Set(opCase.cluster.spec.nodes.map(({ alias }) => alias));
+  const missing = opCase.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
   if (missing.length > 0) return [goneRefusal(missing)];
-  const holds = holdFindings(strayHeld(it.state, it.facts, nodes), it.facts);
+  const holds = holdFindings(strayHeld(opCase.state, opCase.facts, nodes), opCase.facts);
   if (scope.whole) return [...ofHosts, ...holds];
   const isRepair = repairsDataNodes(scope);
   const lone = !isRepair && loneOf(scope);
   const noQuorum = quorumRefusals(scope);
-  const notices = operateNotices(verb === 'start' || isRepair ? [] : nodes, it.facts, verb === 'stop');
+  const notices = operateNotices(verb === 'start' || isRepair ? [] : nodes, opCase.facts, verb === 'stop');
   const ofGates = noQuorum.length > 0 ? noQuorum : gateFindings(scope);
   return [
     ...ofGates,
@@ -169,6 +169,6 @@ export function validate(verb: OperateVerb, it: It): Finding[] {
     ...startRefusals(scope),
     ...notices.filter(({ check }) => !check || !ofGates.some((each) => each.check === check)),
     ...holds,
-    ...neighbourFindings(it),
+    ...neighbourFindings(opCase),
   ];
 }

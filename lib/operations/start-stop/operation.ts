@@ -7,7 +7,7 @@ import type { Operation } from '../operation';
 import { gatherOperateFacts } from './facts';
 import { validate } from './findings';
 import { planRestart, planRollingRestart, planStart, planStop } from './plan';
-import { Input, type It, type Scope, scopeOf } from './scope';
+import { Input, type OperateCase, type Scope, scopeOf } from './scope';
 
 const plans: Record<OperateVerb, (scope: Scope) => PlanStage[]> = {
   start: planStart,
@@ -36,7 +36,7 @@ const policies: Record<OperateVerb, RunPolicy> = {
   },
 };
 
-function titleOf(verb: OperateVerb, { cluster: { name }, input: { aliases } }: It): Text {
+function titleOf(verb: OperateVerb, { cluster: { name }, input: { aliases } }: OperateCase): Text {
   const { en, zh } = verbs[verb];
   if (!aliases) return { en: `${en} ${name}`, zh: `${zh} ${name}` };
   const some = aliases.slice(0, 3);
@@ -98,9 +98,9 @@ export const operate = (verb: OperateVerb): Operation<Input, OperateFacts> => ({
   clientEffect: 'from-plan',
   family: 'startStop',
   input: Input,
-  title: (it) => titleOf(verb, it),
+  title: (opCase) => titleOf(verb, opCase),
   asksForOutage: () => verb !== 'rolling-restart',
   gatherFacts: (cluster, { aliases }, context) => gatherOperateFacts(verb, cluster, aliases, { context }),
-  validate: (it) => validate(verb, it),
-  plan: (it) => plans[verb](scopeOf(verb, it)),
+  validate: (opCase) => validate(verb, opCase),
+  plan: (opCase) => plans[verb](scopeOf(verb, opCase)),
 });

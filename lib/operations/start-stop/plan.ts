@@ -34,17 +34,17 @@ export function planStop(scope: Scope): PlanStage[] {
 }
 
 export function planRestart(scope: Scope): PlanStage[] {
-  const { it, context, nodes } = scope;
+  const { opCase, context, nodes } = scope;
   const agents = agentsToStart(scope);
   // A node must not stop before the agent that will start it is known to work. Only a leader can confirm that.
-  const agentsBeforeStop = it.facts.leader ? agents : [];
-  const agentsAfterStop = it.facts.leader ? [] : agents;
+  const agentsBeforeStop = opCase.facts.leader ? agents : [];
+  const agentsAfterStop = opCase.facts.leader ? [] : agents;
   return [
     ...checkSafety(scope, { stopping: nodes, starting: workersWithoutTheirAgent(scope) }),
     ...releaseStrayHolds(scope),
     ...startStages(context, agentsBeforeStop).map(withOwnKeys),
     ...stopNodes(scope, nodes),
-    ...startStages(context, [...agentsAfterStop, ...nodes], it.at),
+    ...startStages(context, [...agentsAfterStop, ...nodes], opCase.at),
   ];
 }
 
@@ -70,8 +70,8 @@ function checkSafety(
   return [checkStage(context, { nodes, away: stopping, start: starting, ha, confirmed })];
 }
 
-function releaseStrayHolds({ it, context, nodes }: Scope): PlanStage[] {
-  const held = strayHeld(it.state, it.facts, nodes);
+function releaseStrayHolds({ opCase, context, nodes }: Scope): PlanStage[] {
+  const held = strayHeld(opCase.state, opCase.facts, nodes);
   return held.length > 0 ? [releaseStage(context, held)] : [];
 }
 
@@ -82,7 +82,7 @@ function stopNodes({ context, whole }: Scope, nodes: NodeArgs[]): PlanStage[] {
 }
 
 function restartInRounds(scope: Scope): PlanStage[] {
-  const { at, input, facts } = scope.it;
+  const { at, input, facts } = scope.opCase;
   const aliases = scope.nodes.map(({ alias }) => alias);
   return rollingRestartStages(scope.context, aliases, {
     since: at,
@@ -97,11 +97,11 @@ function restartInRounds(scope: Scope): PlanStage[] {
 const acceptsUnavailableData = (scope: Scope): boolean =>
   loneOf(scope) !== undefined || repairsDataNodes(scope);
 
-const agentsToStart = ({ it, agents }: Scope): NodeArgs[] => (it.input.startAgents ? agents : []);
+const agentsToStart = ({ opCase, agents }: Scope): NodeArgs[] => (opCase.input.startAgents ? agents : []);
 
 /** A container gets a new mount only by being replaced, so even a start stops its agent first. */
-const agentsOfReplacedContainers = ({ it, nodes }: Scope): NodeArgs[] =>
-  nodes.filter(({ alias }) => it.facts.together?.some(([agent]) => agent === alias));
+const agentsOfReplacedContainers = ({ opCase, nodes }: Scope): NodeArgs[] =>
+  nodes.filter(({ alias }) => opCase.facts.together?.some(([agent]) => agent === alias));
 
 /** Returns the data and compute nodes whose agent is not selected, and so must be online. None if the plan starts missing agents. */
 function workersWithoutTheirAgent(scope: Scope): NodeArgs[] {

@@ -21,11 +21,11 @@ export const Input = z.object({
   agentsFirst: z.boolean().optional(),
 });
 export type Input = z.infer<typeof Input>;
-export type It = Case<Input, OperateFacts>;
+export type OperateCase = Case<Input, OperateFacts>;
 
 export interface Scope {
   verb: OperateVerb;
-  it: It;
+  opCase: OperateCase;
   context: ClusterContext;
   /** The nodes that the operation acts on. */
   nodes: NodeArgs[];
@@ -44,7 +44,7 @@ function unique(nodes: NodeArgs[]): NodeArgs[] {
 }
 
 /** A selection of every node that Deck could still stop means the whole cluster. */
-function selectsSurvivors({ state, input: { aliases = [] } }: It): boolean {
+function selectsSurvivors({ state, input: { aliases = [] } }: OperateCase): boolean {
   const away = aliasesOn(hostsToSkip(state, 'stop'));
   const running = state.nodes.filter(
     ({ alias, condition, host }) =>
@@ -56,22 +56,24 @@ function selectsSurvivors({ state, input: { aliases = [] } }: It): boolean {
   return endsService && running.every(({ alias }) => aliases.includes(alias));
 }
 
-export function scopeOf(verb: OperateVerb, it: It): Scope {
-  const context = contextOf(it.cluster);
-  const chosen = it.input.aliases && new Set([...it.input.aliases, ...(it.facts.together ?? []).flat()]);
-  const { maintained = [], leftOut = [] } = it.facts;
-  const whole = isWhole(verb, it.cluster, it.input.aliases) || (verb === 'stop' && selectsSurvivors(it));
-  const skipped = whole ? hostsToSkip(it.state, verb) : [];
+export function scopeOf(verb: OperateVerb, opCase: OperateCase): Scope {
+  const context = contextOf(opCase.cluster);
+  const chosen =
+    opCase.input.aliases && new Set([...opCase.input.aliases, ...(opCase.facts.together ?? []).flat()]);
+  const { maintained = [], leftOut = [] } = opCase.facts;
+  const whole =
+    isWhole(verb, opCase.cluster, opCase.input.aliases) || (verb === 'stop' && selectsSurvivors(opCase));
+  const skipped = whole ? hostsToSkip(opCase.state, verb) : [];
   const away = [...leftOut, ...aliasesOn(skipped), ...(whole || !chosen ? aliasesOn(maintained) : [])];
   const nodes = allNodes(context).filter(
     ({ alias }) => !away.includes(alias) && (chosen?.has(alias) ?? true),
   );
-  const known = new Set([...it.facts.online, ...nodes.map(({ alias }) => alias)]);
+  const known = new Set([...opCase.facts.online, ...nodes.map(({ alias }) => alias)]);
   const starting = verb === 'stop' ? [] : nodes.filter(isWorker);
   const agents = unique(starting.flatMap((node) => agentFor(context, node) ?? []));
   return {
     verb,
-    it,
+    opCase,
     context,
     nodes,
     whole,
@@ -81,18 +83,18 @@ export function scopeOf(verb: OperateVerb, it: It): Scope {
 }
 
 /** Data that is unavailable during the operation. */
-export function loneOf({ verb, it, nodes }: Scope): OperateFacts['lone'] {
-  const { lone } = it.facts;
+export function loneOf({ verb, opCase, nodes }: Scope): OperateFacts['lone'] {
+  const { lone } = opCase.facts;
   return verb !== 'start' && lone && lone.count > 0 && ofRole(nodes, 'datanode').length > 0
     ? lone
     : undefined;
 }
 
 /** It restarts only failed nodes, so any data that has no other replica is unavailable already. */
-export const repairsDataNodes = ({ verb, it, nodes }: Scope): boolean =>
+export const repairsDataNodes = ({ verb, opCase, nodes }: Scope): boolean =>
   verb === 'restart' &&
   ofRole(nodes, 'datanode').length > 0 &&
   onlyRepairs(
-    it.state,
+    opCase.state,
     nodes.map(({ alias }) => alias),
   );

@@ -151,19 +151,19 @@ export const continueUpgrade: Operation<OfUpgrade, Rest> = {
     ...pluginChecks(facts.plugins, facts.method === 'script-online').filter((each) => !isQuestion(each)),
     stopFinding(facts),
   ],
-  plan: (it) =>
+  plan: (opCase) =>
     stagesOf({
-      ...it.facts,
-      cluster: it.cluster,
-      upgradeId: it.input.upgradeId,
-      backupId: backupOf(it),
+      ...opCase.facts,
+      cluster: opCase.cluster,
+      upgradeId: opCase.input.upgradeId,
+      backupId: backupOf(opCase),
     }),
-  record: (tx, it, { id: runId }) =>
-    changeUpgrade(tx, it.facts.upgrade, {
+  record: (tx, opCase, { id: runId }) =>
+    changeUpgrade(tx, opCase.facts.upgrade, {
       runId,
-      backupId: backupOf(it),
-      settings: json(it.facts.settings),
+      backupId: backupOf(opCase),
+      settings: json(opCase.facts.settings),
       state: 'running',
-      ...(it.facts.fresh && { dataBefore: Prisma.DbNull }),
+      ...(opCase.facts.fresh && { dataBefore: Prisma.DbNull }),
     }),
 };

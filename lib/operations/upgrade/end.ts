@@ -26,7 +26,7 @@ interface Facts {
   /** Empty while nothing has changed on any of them. */
   hosts: EndHost[];
 }
-type It = Case<OfUpgrade, Facts>;
+type EndCase = Case<OfUpgrade, Facts>;
 
 /** An interrupted rollback may have restored some files beside the new binaries. */
 function programsOf({ from, to, hosts }: UpgradeView, at: InstallationFacts): EndHost['programs'] {
@@ -50,7 +50,7 @@ function hostOf(view: UpgradeView, at: InstallationFacts): EndHost {
   };
 }
 
-function validate({ facts: { view, hosts } }: It): Finding[] {
+function validate({ facts: { view, hosts } }: EndCase): Finding[] {
   if (view.untouched)
     return [
       finding.info('UPGRADE-END', {

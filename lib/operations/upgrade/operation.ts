@@ -47,7 +47,7 @@ interface Facts extends Gathered {
   /** Facts that only a rolling upgrade needs. */
   rolling?: RollingFacts;
 }
-type It = Case<Input, Facts>;
+type UpgradeCase = Case<Input, Facts>;
 
 /** Returns an upgrade's title. */
 export function titleOf({ name }: ResolvedCluster, method: UpgradeMethod, { from, to }: UpgradeFacts): Text {
@@ -99,7 +99,7 @@ async function gatherFacts(
   return { ...known, fromPackageId, ...rolling };
 }
 
-function validate({ cluster, input: { method }, facts }: It): Finding[] {
+function validate({ cluster, input: { method }, facts }: UpgradeCase): Finding[] {
   const { containerized = false } = cluster;
   const { seen, rolling } = facts;
   const runtime = runtimeChecks({ containerized, image: facts.package.image ?? false, method });
@@ -204,11 +204,11 @@ export const upgrade: Operation<Input, Facts> = {
     const confirmed = facts.rolling !== undefined && loneChecks(facts.rolling).length > 0;
     return stagesOf({ ...facts, cluster, method, upgradeId: id, backupId: id, confirmed });
   },
-  async record(tx, it, { id: runId, actor }) {
-    const { id, cluster, input, facts } = it;
+  async record(tx, opCase, { id: runId, actor }) {
+    const { id, cluster, input, facts } = opCase;
     const { from, to } = facts.seen;
     const { method } = input;
-    const findings = validate(it);
+    const findings = validate(opCase);
     await insertUpgrade(tx, runId, {
       id,
       clusterId: cluster.id,

@@ -57,7 +57,7 @@ interface Facts {
   awayMs?: number;
   works?: Workload[];
 }
-type It = Case<Input, Facts>;
+type RollbackCase = Case<Input, Facts>;
 
 async function wasStarted(upgrade: Upgrade): Promise<boolean> {
   const { runId, clusterId } = upgrade;
@@ -161,7 +161,7 @@ const alreadyDown = {
   },
 };
 
-function timeAway({ state, facts: { awayMs } }: It): Finding {
+function timeAway({ state, facts: { awayMs } }: RollbackCase): Finding {
   const told = awayMs && formatDuration(awayMs);
   const message = told
     ? {
@@ -179,7 +179,10 @@ function timeAway({ state, facts: { awayMs } }: It): Finding {
   return finding.info('ROLLBACK-AWAY', { ...(serviceOf(state).reads === 'no' ? alreadyDown : message), why });
 }
 
-function workFindings({ cluster, facts: { upgrade, backup, evidence, works = [] } }: It): Finding[] {
+function workFindings({
+  cluster,
+  facts: { upgrade, backup, evidence, works = [] },
+}: RollbackCase): Finding[] {
   // If no node has run since the backup, nothing goes back in time.
   if (!backup || evidence === 'never-started') return [];
   const clusterCfg = clusterCfgOf(cluster.installations, backup.settings);
@@ -189,14 +192,14 @@ function workFindings({ cluster, facts: { upgrade, backup, evidence, works = [] 
   ];
 }
 
-function validate(it: It): Finding[] {
-  const { backup, evidence } = it.facts;
+function validate(opCase: RollbackCase): Finding[] {
+  const { backup, evidence } = opCase.facts;
   const note = messages[evidence];
-  const away = backup ? [timeAway(it)] : [];
+  const away = backup ? [timeAway(opCase)] : [];
   return [
     ...(note ? [finding.info('ROLLBACK-NEW-DATA', note)] : []),
     ...(backup?.byHost && !backup.keepMetadata ? [mixes] : []),
-    ...workFindings(it),
+    ...workFindings(opCase),
     ...away,
   ];
 }
