@@ -85,7 +85,7 @@ export class ReplayedDeck extends Deck {
     registerGuard(stateGuard);
     startChangeControl();
     vi.spyOn(fresh, 'freshState').mockImplementation(({ id }) => observedState(id));
-    vi.spyOn(outlook, 'foreseeResume').mockResolvedValue(undefined as never);
+    vi.spyOn(outlook, 'predictResumeOutcome').mockResolvedValue(undefined as never);
     this.deps = { ...fakeDeps, connectHost: () => this.connect() as never };
     await super.start();
   }

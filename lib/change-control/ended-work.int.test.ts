@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { beforeEach, expect, test, vi } from 'vitest';
 import { recordedState } from '@/lib/cluster/state/recorded';
-import { endedWork } from '@/lib/operations/review/ended-work';
+import { waitingWorkFindings } from '@/lib/operations/review/ended-work';
 import { db } from '@/lib/platform/db/client';
 import { operations } from '@/lib/registry/kinds';
 import { cancelRun } from '@/lib/runs/cancel';
@@ -55,8 +55,8 @@ test('a review names the paused run and the scheduled resume that it ends, and t
 
 test('a review names a scheduled change whose plan it may outdate', async () => {
   const { requestId } = await restart(scene.olga, { startAt: monday('10:00', 1) });
-  expect(await endedWork(scene.clusterId, planFor('restart', []))).toEqual([]);
-  expect(await endedWork(scene.clusterId, planFor('setup', []))).toMatchObject([
+  expect(await waitingWorkFindings(scene.clusterId, planFor('restart', []))).toEqual([]);
+  expect(await waitingWorkFindings(scene.clusterId, planFor('setup', []))).toMatchObject([
     {
       rule: 'RUN-OUTDATES-REQUEST',
       seen: `request ${requestId}`,
@@ -69,7 +69,10 @@ test('the review of a stop names the requests that may start its nodes again', a
   registerLongActions(scene.world);
   const { requestId: id } = await restart(scene.olga, { startAt: monday('10:00', 1) });
   const review = (kind) =>
-    endedWork(scene.clusterId, planFor(kind, [{ key: 'stop', action: 'once', args: { stops: ['a', 'b'] } }]));
+    waitingWorkFindings(
+      scene.clusterId,
+      planFor(kind, [{ key: 'stop', action: 'once', args: { stops: ['a', 'b'] } }]),
+    );
   const stored = (data) => db().changeRequest.update({ where: { id }, data });
   const restarting = (alias) => ({ summary: { nodes: [{ alias, restarts: true }] }, parameters: [] });
   const named = (text) => [
@@ -104,7 +107,7 @@ test.each([
 ])('%s %j, then %s: the review and the resume agree (%#)', async (kind, args, newer, steps, isEnded) => {
   const { runId, request } = await paused(kind, args);
   const plan = planFor(newer, steps);
-  expect(await endedWork(scene.clusterId, plan)).toHaveLength(Number(isEnded));
+  expect(await waitingWorkFindings(scene.clusterId, plan)).toHaveLength(Number(isEnded));
   await ended(await run(plan));
   expect((await getRunView(runId)).canResume).toBe(!isEnded);
   vi.setSystemTime(monday('10:00', 1));

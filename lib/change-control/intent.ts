@@ -20,7 +20,7 @@ import {
 import { maskedParameters } from '@/lib/operations/review/asked';
 import { requireReach } from '@/lib/operations/review/reach';
 import { auditedRefusal, refusalFor } from '@/lib/operations/review/refusal';
-import { foreseeResume } from '@/lib/operations/review/resume-outlook';
+import { predictResumeOutcome } from '@/lib/operations/review/resume-outlook';
 import { whyRefused } from '@/lib/platform/audit/denied';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -126,7 +126,7 @@ async function resumeSubject(runId: string, user: Actor): Promise<ExaminedIntent
   const run = { clusterId, runId, plan: whole };
   const checked = refusals.length > 0 ? refusals : await reviewResume(run, pending);
   const blockers = checked.filter(forbids);
-  const ahead = blockers.length > 0 ? undefined : await foreseeResume(run, pending);
+  const ahead = blockers.length > 0 ? undefined : await predictResumeOutcome(run, pending);
   const findings = [...checked, ...(ahead?.hazards ?? [])];
   await noteOutdatedPlan(runId, attempt, blockers);
   const word = wordFor(findings, name);

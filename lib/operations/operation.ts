@@ -22,7 +22,7 @@ import type { PlanPreview, PlanSummary, StageOutline } from '@/lib/runs/outline-
 import type { Plan } from '@/lib/runs/plan';
 import { preflightPlan } from '@/lib/runs/preflight';
 import type { ReviewContext } from '@/lib/runs/review-context';
-import { noteReviewed } from '@/lib/safety/keep-serving/recheck';
+import { recordServingNodes } from '@/lib/safety/keep-serving/recheck';
 import { requireNotDestroyed, withRefusals } from '@/lib/safety/state-guard';
 import { mayPreload } from '@/lib/safety/work-review/later-starts';
 import { reviewWork } from '@/lib/safety/work-review/review';
@@ -33,15 +33,15 @@ import { auditedStart } from './review/asked';
 import { blockedAgentFindings } from './review/blocked-agents';
 import { downtimeFindings } from './review/downtime';
 import { expectedDuration } from './review/duration';
-import { endedWork } from './review/ended-work';
+import { waitingWorkFindings } from './review/ended-work';
 import { withLayoutDowntime } from './review/layout-downtime';
 import { lostAddressFindings, withPresentLabels } from './review/lost-address';
 import type { Outlook } from './review/outlook';
-import { foresee } from './review/predict-outcome';
+import { predictOutcome } from './review/predict-outcome';
 import { auditedRefusal, refusalFor } from './review/refusal';
-import { untoldMembers } from './review/unknown-members';
+import { unknownMemberFindings } from './review/unknown-members';
 import { afterWaivers } from './review/waivers';
-import { watchedOnly } from './review/watched-only';
+import { noLoginFindings } from './review/watched-only';
 
 export type { Case, Consent, Operation, Prerequisites };
 
@@ -72,9 +72,9 @@ export function decide<I extends Asked, F, S>(
 ): { findings: Finding[]; plan: Plan } {
   const evaluated = operation.validate(opCase);
   const requested = evaluated.some(forbids) ? [] : operation.plan(opCase);
-  const barred = operation.checksLogins ? [] : watchedOnly(opCase.cluster, requested);
-  const findings = [...evaluated, ...barred];
-  const stages = barred.length > 0 ? [] : withOwnCommands(requested, opCase.cluster.decisions);
+  const withoutLogin = operation.checksLogins ? [] : noLoginFindings(opCase.cluster, requested);
+  const findings = [...evaluated, ...withoutLogin];
+  const stages = withoutLogin.length > 0 ? [] : withOwnCommands(requested, opCase.cluster.decisions);
   const plan: Plan = { version: 1, kind: operation.kind, title: operation.title(opCase), stages };
   return { findings, plan: operation.complete?.(opCase) ? { ...plan, complete: true } : plan };
 }
@@ -110,24 +110,24 @@ async function checkPlan<I extends Asked, F, S>(
 ): Promise<{ findings: Finding[]; summary: PlanSummary; outlook: Outlook }> {
   const { cluster } = opCase;
   const next = operation.nextConfig?.(opCase);
-  const [ahead, onHosts, asRecorded, duration, ended, agents] = await Promise.all([
-    foresee(opCase, plan, { known, target: operation.leaves?.(opCase) }),
+  const [predicted, onHosts, asRecorded, duration, ended, agents] = await Promise.all([
+    predictOutcome(opCase, plan, { known, target: operation.leaves?.(opCase) }),
     preflightPlan(cluster.id, plan, context),
     reviewWork(cluster, plan, context, { next }),
     expectedDuration(cluster.id, plan),
-    endedWork(cluster.id, plan),
+    waitingWorkFindings(cluster.id, plan),
     blockedAgentFindings(cluster, opCase.state, plan),
   ]);
-  const seen = ahead.summary.handEdits?.map((edit) => JSON.stringify(edit)) ?? [];
+  const seen = predicted.summary.handEdits?.map((edit) => JSON.stringify(edit)) ?? [];
   // A hand edit may be the only thing that preloads plugins.
   const isNew = mayPreload(cluster, { seen }) && !mayPreload(cluster, { next });
   const ofWork = isNew ? await reviewWork(cluster, plan, context, { next, seen }) : asRecorded;
-  const arrivals = await arrivalFindings(cluster, ahead.after, plan);
-  const downtime = downtimeFindings(cluster, ahead.outlook, known, operation.asksForOutage?.(opCase));
+  const arrivals = await arrivalFindings(cluster, predicted.after, plan);
+  const downtime = downtimeFindings(cluster, predicted.outlook, known, operation.asksForOutage?.(opCase));
   return {
-    findings: [...arrivals, ...downtime, ...onHosts, ...ofWork, ...ended, ...agents, ...ahead.notes],
-    summary: { ...ahead.summary, ...(duration && { duration }) },
-    outlook: ahead.outlook,
+    findings: [...arrivals, ...downtime, ...onHosts, ...ofWork, ...ended, ...agents, ...predicted.notes],
+    summary: { ...predicted.summary, ...(duration && { duration }) },
+    outlook: predicted.outlook,
   };
 }
 
@@ -143,7 +143,7 @@ async function examinePlan<I extends Asked, F, S>(
   const { state } = examined.opCase;
   const findings = [
     ...withRefusals(state, request, examined),
-    ...untoldMembers(state, plan),
+    ...unknownMemberFindings(state, plan),
     ...lostAddressFindings(state, plan),
   ];
   if (findings.some(forbids)) return { ...examined, findings, plan: { ...plan, stages: [] } };
@@ -199,7 +199,7 @@ export function reviewOf<I extends Asked, F, S>(
   return { ...opening, findings, stages: outlineOf(plan), ...(word && { word }), ...(shown && { shown }) };
 }
 
-function unblocked<I, F>({ findings, plan }: Examined<I, F>): Plan {
+function requireUnblockedPlan<I, F>({ findings, plan }: Examined<I, F>): Plan {
   const against = findings.filter(forbids);
   if (against.length > 0) throw refusalOf(against);
   return plan;
@@ -207,7 +207,7 @@ function unblocked<I, F>({ findings, plan }: Examined<I, F>): Plan {
 
 /** Returns an operation's plan. Throws with the rule of the first blocking finding. */
 export async function planOf<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I): Promise<Plan> {
-  return unblocked(await reviewing(() => survey(() => examine(operation, input))));
+  return requireUnblockedPlan(await reviewing(() => survey(() => examine(operation, input))));
 }
 
 /** Returns the dry run: what every step would do now. Throws for any finding that blocks the review. */
@@ -215,7 +215,9 @@ export async function dryRun<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<PlanPreview> {
-  return reviewing(async () => previewOf(input.clusterId, unblocked(await examineWhole(operation, input))));
+  return reviewing(async () =>
+    previewOf(input.clusterId, requireUnblockedPlan(await examineWhole(operation, input))),
+  );
 }
 
 /** If a finding is blocking or unaccepted, audits the rejection and throws with that finding's rule. */
@@ -246,7 +248,7 @@ export function startExamined<I extends Asked, F, S>(
 ): Promise<string> {
   const rows = async (tx: Tx, id: string) => {
     await record?.(tx, opCase, { id, actor });
-    await noteReviewed(tx, id, plan, opCase.state);
+    await recordServingNodes(tx, id, plan, opCase.state);
     await also?.(tx, id);
   };
   const accepted = tokensOf(findings);

@@ -7,7 +7,7 @@ import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { crowdedControllers, rebuilt, spreadOut } from '@/lib/core/topology/migrations';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { writeStages } from '@/lib/operations/configure/plan';
-import { endChecks } from '@/lib/operations/review/end-checks';
+import { resultingConfigFindings } from '@/lib/operations/review/end-checks';
 import { outlookOf } from '@/lib/operations/review/outlook';
 import { plannedConfigOf } from '@/lib/operations/review/planned-config';
 import { summaryOf } from '@/lib/operations/review/summary';
@@ -37,7 +37,12 @@ function reviewed(spec: ClusterSpec, plan: Plan, state = soundState(spec)) {
   const documents = documentsOfSpec(spec);
   const after = plannedConfigOf(caseOf(known(spec), {}, undefined).cluster, documents, planSteps(plan));
   const outlook = outlookOf(state, after.spec, plan);
-  const notes = endChecks(outlook, { applied: documents, before: { spec, documents }, after }, {}, []);
+  const notes = resultingConfigFindings(
+    outlook,
+    { applied: documents, before: { spec, documents }, after },
+    {},
+    [],
+  );
   expect(notes.filter(({ severity, accept }) => accept || severity === 'error')).toEqual([]);
   const { details = [] } = summaryOf(outlook, '3.00.2');
   return { notes, lines: Object.fromEntries(details.map(({ key, text }) => [key, text.en])) };

@@ -20,11 +20,11 @@ vi.mock('@/lib/operations/review/arrivals', () => ({ arrivalFindings: async () =
 vi.mock('@/lib/operations/review/downtime', () => ({ downtimeFindings: () => [] }));
 vi.mock('@/lib/operations/review/duration');
 vi.mock('@/lib/operations/review/predict-outcome', () => ({
-  foresee: async () => ({ notes: [], summary: {} }),
+  predictOutcome: async () => ({ notes: [], summary: {} }),
 }));
 vi.mock('@/lib/runs/create');
 vi.mock('@/lib/runs/preview');
-vi.mock('@/lib/operations/review/ended-work', () => ({ endedWork: async () => [] }));
+vi.mock('@/lib/operations/review/ended-work', () => ({ waitingWorkFindings: async () => [] }));
 
 const anna = { userName: 'anna' };
 const input = { clusterId: 'c' };

@@ -26,12 +26,15 @@ export async function loadTargets(
 }
 
 /** A host and its jump hosts. */
-const withWay = (target: SshTarget): SshTarget[] => [target, ...(target.via ? withWay(target.via) : [])];
+const withJumpHosts = (target: SshTarget): SshTarget[] => [
+  target,
+  ...(target.via ? withJumpHosts(target.via) : []),
+];
 
 /** Returns the function that masks a run's secrets: those of its hosts, cluster and plan, and any value that a line itself labels as a secret. */
 export function runRedactor(targets: Iterable<SshTarget>, clusterSecrets: string[], plan?: Plan): Redact {
   const ofHosts = [...targets]
-    .flatMap(withWay)
+    .flatMap(withJumpHosts)
     .flatMap((t) => [t.password, t.privateKey, t.passphrase, t.sudoPassword]);
   const redact = makeRedactor([...ofHosts, ...clusterSecrets, ...secretsIn(plan)]);
   return (text) => hideSecrets(redact(text));

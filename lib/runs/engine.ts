@@ -24,8 +24,8 @@ interface Engine {
   accepting: boolean;
   deps: RunDeps;
   handles: Map<string, RunHandle>;
-  looking: Promise<void> | undefined;
-  reviewAgain: boolean;
+  polling: Promise<void> | undefined;
+  pollAgain: boolean;
   job: Job | undefined;
 }
 
@@ -37,8 +37,8 @@ const engine = () =>
     accepting: false,
     deps: productDeps(),
     handles: new Map(),
-    looking: undefined,
-    reviewAgain: false,
+    polling: undefined,
+    pollAgain: false,
     job: undefined,
   }));
 
@@ -54,7 +54,7 @@ export function openEngine(deps: Partial<RunDeps> = {}): void {
     everyMs: CHECK_MS,
     run: async () => {
       nudgeEngine();
-      await state.looking;
+      await state.polling;
     },
   });
   nudgeEngine();
@@ -65,7 +65,7 @@ export async function closeEngine(graceMs: number): Promise<void> {
   const state = engine();
   state.accepting = false;
   state.job?.stop();
-  await state.looking;
+  await state.polling;
   for (const handle of state.handles.values()) handle.abort.abort(new StopError('shutdown'));
   const ends = Promise.all([...state.handles.values()].map((handle) => handle.ended));
   await Promise.race([ends, new Promise((resolve) => setTimeout(resolve, graceMs).unref())]);
@@ -92,23 +92,23 @@ export function abortRun(runId: string): boolean {
 export function nudgeEngine(): void {
   const state = engine();
   if (!state.accepting) return;
-  if (state.looking) {
-    state.reviewAgain = true;
+  if (state.polling) {
+    state.pollAgain = true;
     return;
   }
-  state.looking = takeQueued(state)
+  state.polling = takeQueued(state)
     .catch((error) => {
       noteFault(error);
       logger().error({ err: error }, 'queued runs could not be read');
     })
     .finally(() => {
-      state.looking = undefined;
-      if (state.reviewAgain) nudgeEngine();
+      state.polling = undefined;
+      if (state.pollAgain) nudgeEngine();
     });
 }
 
 async function takeQueued(state: Engine): Promise<void> {
-  state.reviewAgain = false;
+  state.pollAgain = false;
   const queued = await db().run.findMany({
     where: { status: 'queued' },
     select: { id: true },

@@ -135,7 +135,7 @@ async function runStages(scope: RunScope, done: Set<string>, begun: Set<string>)
   const { plan } = scope;
   for (const [at, stage] of plan.stages.entries()) {
     const bad = await runStage(scope, stage, (key) => done.has(key));
-    const stopped = stopOf(scope.signal, bad);
+    const stopped = haltAfterStage(scope.signal, bad);
     if (stopped?.end === 'paused' && !stopped.error)
       return requestedEnd(scope, (await takePauseRequest(scope.runId)) ?? 'pause');
     if (stopped) return afterFailure(scope, stage, stopped);
@@ -162,7 +162,7 @@ async function afterFailure(scope: RunScope, { steps: [step] }: PlanStage, stopp
     ctx.log(note);
     error.text = joinTexts(error.text, { en: scope.redact(note.en), zh: scope.redact(note.zh) });
   });
-  return (own && stopOf(scope.signal, [{ error, ...own }])) ?? { end: 'failed', error };
+  return (own && haltAfterStage(scope.signal, [{ error, ...own }])) ?? { end: 'failed', error };
 }
 
 async function finalChecks(scope: RunScope, plan: Plan): Promise<End> {
@@ -171,7 +171,7 @@ async function finalChecks(scope: RunScope, plan: Plan): Promise<End> {
   const after = last && (await runHook(scope, last, scope.hooks?.after));
   const bad = after && after.status !== 'paused' ? [after] : await checkOutcome(scope);
   return (
-    (bad.length > 0 && stopOf(scope.signal, bad)) || {
+    (bad.length > 0 && haltAfterStage(scope.signal, bad)) || {
       end: 'succeeded',
       error: await withSkippedWaits(scope.runId, await withLeftOut(scope.runId, plan, after?.error)),
     }
@@ -185,7 +185,7 @@ function requestedEnd({ log }: RunScope, request: PauseRequest): End {
 }
 
 /** Reports a failure even if a stop followed it; the stored cancel still decides the run's state. */
-function stopOf(signal: AbortSignal, bad: StepEnd[]): End | undefined {
+function haltAfterStage(signal: AbortSignal, bad: StepEnd[]): End | undefined {
   const error = bad.find((end) => end.error)?.error;
   if (signal.aborted)
     return { end: causeOf(signal) === 'cancel' ? 'cancelled' : 'interrupted', ...(error ? { error } : {}) };

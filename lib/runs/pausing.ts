@@ -41,14 +41,14 @@ export function onPauseRequest(run: PausableRun, step: PlanStep, interrupt: () =
   if (pausableAfterMs === undefined) return () => undefined;
   let isOver = false;
   let unsubscribe = (): void => undefined;
-  const look = async (): Promise<void> => {
+  const checkRequest = async (): Promise<void> => {
     if ((await isRequested(run.runId)) && (await isSteady(run)) && !isOver) interrupt();
   };
   // If the database fails, the request still takes effect before the next stop.
-  const tryLook = (): void => void look().catch(() => undefined);
+  const tryCheckRequest = (): void => void checkRequest().catch(() => undefined);
   const timer = setTimeout(() => {
-    unsubscribe = onRunEvent(run.runId, ({ what }) => what === 'changed' && tryLook());
-    tryLook();
+    unsubscribe = onRunEvent(run.runId, ({ what }) => what === 'changed' && tryCheckRequest());
+    tryCheckRequest();
   }, pausableAfterMs);
   return () => {
     isOver = true;

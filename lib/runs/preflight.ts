@@ -18,7 +18,7 @@ import { PreviewHosts } from './preview-hosts';
 import { bindStep, checkBeforeResume, effectsOf } from './registry';
 import type { ReviewContext } from './review-context';
 import { openFindings, ruleFindings } from './rules';
-import { settledOrLeft, stopScope } from './stop';
+import { awaitWithGrace, stopScope } from './stop';
 
 const HOSTS_AT_ONCE = 20;
 const STEPS_AT_ONCE = 6;
@@ -112,7 +112,7 @@ export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): P
 export function preflightPlan(clusterId: string, plan: Plan, context?: ReviewContext): Promise<Finding[]> {
   const steps = planSteps(plan);
   // In turn, or the preflight check would take the rules' commands for other users of the files.
-  return reviewed({ clusterId, runId: '', plan }, reviewDeps(), async (ctx) => [
+  return checkOutsideRun({ clusterId, runId: '', plan }, reviewDeps(), async (ctx) => [
     ...oversizedFiles(steps),
     ...(await preflight(ctx, plan, steps)),
     ...(await hazards(ctx, plan, steps, context)),
@@ -125,7 +125,7 @@ export function reviewResume(
   pending: PlanStep[],
   deps: RunDeps = productDeps(),
 ): Promise<Finding[]> {
-  return reviewed(run, deps, async (ctx) => {
+  return checkOutsideRun(run, deps, async (ctx) => {
     const found: Finding[] = [];
     for (const step of pending) found.push(...(await checkBeforeResume({ ...ctx, step, plan: run.plan })));
     return openFindings(run.runId, [...found, ...(await hazards(ctx, run.plan, pending))]);
@@ -149,7 +149,7 @@ interface Reviewed {
 }
 
 /** Runs a check outside a run, over connections of its own. */
-async function reviewed(
+async function checkOutsideRun(
   { clusterId, runId, plan }: Reviewed,
   deps: RunDeps,
   check: (ctx: Context) => Promise<Finding[]>,
@@ -168,7 +168,7 @@ async function reviewed(
     connect: (hostId) => hosts.get(hostId, signal),
   };
   try {
-    const found = await settledOrLeft(
+    const found = await awaitWithGrace(
       scope.run(() => askingOnce(() => check(ctx))),
       signal,
       GRACE_MS,

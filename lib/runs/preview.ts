@@ -15,7 +15,7 @@ import type { Plan, PlanStage, PlanStep } from './plan';
 import { parsePlan } from './plan-schema';
 import { PreviewHosts } from './preview-hosts';
 import { bindStep, effectsOf } from './registry';
-import { settledOrLeft, stopScope } from './stop';
+import { awaitWithGrace, stopScope } from './stop';
 import type { FileDiff, PlanDryRun, StepDryRun } from './view';
 
 const STEP_MS = 20_000;
@@ -128,7 +128,7 @@ async function dryRunStep(inspect: Inspection): Promise<StepDryRun> {
   let described: StepPreview = { commands: [] };
   try {
     described = bindStep(step).describe();
-    const seen = await settledOrLeft(
+    const seen = await awaitWithGrace(
       scope.run(() => inspectAt(inspect, described, scope.signal, redact)),
       scope.signal,
       GRACE_MS,

@@ -4,7 +4,7 @@ import type { ActionContext } from './action';
 import type { PlanStep } from './plan';
 import { bindStep } from './registry';
 import { stored } from './retry-write';
-import { settledOrLeft, stopScope } from './stop';
+import { awaitWithGrace, stopScope } from './stop';
 import { moveSteps } from './store';
 
 /** How the engine takes back part of a run that a rule halts. */
@@ -38,6 +38,6 @@ export async function reverse(
       const bound = bindStep(step);
       if ((await bound.check?.(ctx)) !== 'done') await bound.apply(ctx);
     });
-    await settledOrLeft(work, scope.signal, run.stopGraceMs).finally(scope.end);
+    await awaitWithGrace(work, scope.signal, run.stopGraceMs).finally(scope.end);
   }
 }

@@ -23,7 +23,7 @@ import { stored } from './retry-write';
 import { reverse } from './reversal';
 import { awaitStartBeside, startBeside } from './start-beside';
 import { type ProgressTracker, trackProgress } from './step-progress';
-import { isStopError, StopError, settledOrLeft, stopScope } from './stop';
+import { awaitWithGrace, isStopError, StopError, stopScope } from './stop';
 import { endStep, startStep } from './store';
 import type { RunError } from './view';
 
@@ -66,7 +66,7 @@ async function begin(run: RunScope, step: PlanStep): Promise<StepEnd | undefined
   const unless = run.admitsStart ? { clusterId, ...startBeside(runId) } : undefined;
   for (;;) {
     await afterStartBeside(run);
-    if (signal.aborted) return endOf(signal.reason, signal, run.redact);
+    if (signal.aborted) return stepEndFor(signal.reason, signal, run.redact);
     const held = await runHook(run, step, run.hooks?.before?.(step));
     if (held) return held;
     if (await stored(() => startStep(runId, step.key, unless))) return undefined;
@@ -81,9 +81,9 @@ export async function runStep(run: RunScope, step: PlanStep, leaveOutOn: string[
   const held = await begin(run, step);
   if (held) return held;
   touchStep(run.runId, step.key);
-  const end = await performed(run, step).finally(noteQuiet(run, step));
+  const end = await performStep(run, step).finally(noteQuiet(run, step));
   if (end.status === 'failed' && leaveOutOn.includes(end.error?.code ?? '')) end.status = 'skipped';
-  if (end.error) run.log.write(step.key, told(end.error), 'err');
+  if (end.error) run.log.write(step.key, errorWithEvidence(end.error), 'err');
   if (end.status === 'skipped' && !end.error) run.skipped.add(step.key);
   dropStep(run.runId, step.key);
   await stored(() =>
@@ -108,7 +108,7 @@ export async function runHook(run: RunScope, step: PlanStep, hook?: Hook): Promi
       if (problem) throw problem;
     },
   };
-  const end = await settledOrLeft(
+  const end = await awaitWithGrace(
     scope.run(() => reconnecting(run, ctx, () => hook(ctx))),
     scope.signal,
     run.stopGraceMs,
@@ -116,22 +116,22 @@ export async function runHook(run: RunScope, step: PlanStep, hook?: Hook): Promi
     .then(
       (problem): StepEnd | undefined => problem && { status: 'paused', error: runError(problem, run.redact) },
     )
-    .catch((error: unknown) => endOf(error, scope.signal, run.redact))
+    .catch((error: unknown) => stepEndFor(error, scope.signal, run.redact))
     .finally(scope.end)
     .finally(noteQuiet(run, step, true));
-  if (end?.error) run.log.write(null, told(end.error), 'err');
+  if (end?.error) run.log.write(null, errorWithEvidence(end.error), 'err');
   return end;
 }
 
-async function performed(run: RunScope, step: PlanStep): Promise<StepEnd> {
+async function performStep(run: RunScope, step: PlanStep): Promise<StepEnd> {
   const pause = new AbortController();
   const unwatch = onPauseRequest(run, step, () => pause.abort(new StopError('cancel')));
   const scope = stopScope(AbortSignal.any([run.signal, pause.signal]), step.timeoutMs);
   const tracker = trackProgress((progress) => touchStep(run.runId, step.key, progress), scope.renew);
   const ctx = contextOf(run, step, scope.signal, tracker);
-  const once = (): Promise<'succeeded' | 'skipped'> => checkedOrApplied(run, ctx);
+  const once = (): Promise<'succeeded' | 'skipped'> => checkThenApply(run, ctx);
   try {
-    const status = await settledOrLeft(
+    const status = await awaitWithGrace(
       scope.run(() =>
         watchProgress(tracker.onActivity, mayRepeat(step) ? () => reconnecting(run, ctx, once) : once),
       ),
@@ -143,14 +143,14 @@ async function performed(run: RunScope, step: PlanStep): Promise<StepEnd> {
     if (pausesRun(error)) return { status: 'paused', error: runError(error, run.redact) };
     const isPause =
       !run.signal.aborted && pause.signal.aborted && scope.signal.reason === pause.signal.reason;
-    return isPause ? { status: 'paused' } : endOf(error, scope.signal, run.redact);
+    return isPause ? { status: 'paused' } : stepEndFor(error, scope.signal, run.redact);
   } finally {
     unwatch();
     scope.end();
   }
 }
 
-async function checkedOrApplied(run: RunScope, ctx: ActionContext): Promise<'succeeded' | 'skipped'> {
+async function checkThenApply(run: RunScope, ctx: ActionContext): Promise<'succeeded' | 'skipped'> {
   const bound = bindStep(ctx.step);
   const isDone = (await retryTimedOut(async () => bound.check?.(ctx), ctx.signal)) === 'done';
   if (!isDone) ctx.signal.throwIfAborted();
@@ -192,28 +192,29 @@ export async function checkOutcome(run: RunScope): Promise<StepEnd[]> {
   try {
     const closed = Promise.all(run.watch.startedOn().map((id) => logOut(run.connections, id, scope.signal)));
     const finished = closed.then(() => run.watch.finish(runContext(run, scope.signal)));
-    await settledOrLeft(finished, scope.signal, run.stopGraceMs);
+    await awaitWithGrace(finished, scope.signal, run.stopGraceMs);
     return [];
   } catch (error) {
-    const end = endOf(error, scope.signal, run.redact);
-    if (end.error) run.log.write(null, told(end.error), 'err');
+    const end = stepEndFor(error, scope.signal, run.redact);
+    if (end.error) run.log.write(null, errorWithEvidence(end.error), 'err');
     return [end];
   } finally {
     scope.end();
   }
 }
 
-function endOf(error: unknown, signal: AbortSignal, redact: Redact): StepEnd {
+function stepEndFor(error: unknown, signal: AbortSignal, redact: Redact): StepEnd {
   const stop = signal.aborted && isStopError(signal.reason) ? signal.reason : undefined;
   if (stop?.stopCause === 'cancel') return { status: 'cancelled' };
   if (stop?.stopCause === 'shutdown') return { status: 'interrupted' };
-  if (stop && !saysMore(error)) return { status: 'failed', error: runError(withSeen(stop, error), redact) };
+  if (stop && !isMoreSpecific(error))
+    return { status: 'failed', error: runError(withSeen(stop, error), redact) };
   const isLeftOut = isAppError(error) && error.code === 'STEP-LEFT-OUT';
   return { status: isLeftOut ? 'skipped' : 'failed', error: runError(error, redact) };
 }
 
 /** An action's own error about what it waited for is more informative than the deadline's. */
-function saysMore(error: unknown): boolean {
+function isMoreSpecific(error: unknown): boolean {
   return isAppError(error) && !isStopError(error) && !['SSH-CANCELLED', 'SSH-TIMEOUT'].includes(error.code);
 }
 
@@ -222,7 +223,7 @@ function withSeen(stop: StopError, error: unknown): StopError {
   return seen && error !== stop ? new StopError(stop.stopCause, `${stop.detail.seen ?? ''}\n${seen}`) : stop;
 }
 
-function told(error: RunError): Text {
+function errorWithEvidence(error: RunError): Text {
   const { en, zh } = errorLine(error);
   const seen = error.seen ? `\n${error.seen}` : '';
   return { en: en + seen, zh: zh + seen };

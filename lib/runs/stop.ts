@@ -61,7 +61,7 @@ export function stopScope(parent: AbortSignal, timeoutMs: number) {
 }
 
 /** Returns the work's result. If it has not settled `graceMs` after the signal aborted, rejects with the signal's reason and abandons the work. */
-export async function settledOrLeft<T>(work: Promise<T>, signal: AbortSignal, graceMs: number): Promise<T> {
+export async function awaitWithGrace<T>(work: Promise<T>, signal: AbortSignal, graceMs: number): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   let arm = () => {};
   const left = new Promise<never>((_, reject) => {

@@ -78,7 +78,7 @@ export type RunEnd = 'succeeded' | 'failed' | 'paused' | 'cancelled' | 'interrup
 export async function finishRun(runId: string, end: RunEnd, error?: RunError): Promise<RunEnd | undefined> {
   const data = { endedAt: new Date(), ...(error ? { error: json(error) } : {}) };
   const result = await db().$transaction(async (tx) => {
-    const reached = await reach(tx, runId, end, data);
+    const reached = await moveToEnd(tx, runId, end, data);
     if (!reached) return undefined;
     await moveSteps(tx, { runId }, reached === 'cancelled' ? reached : 'interrupted', {
       endedAt: new Date(),
@@ -95,7 +95,7 @@ export async function finishRun(runId: string, end: RunEnd, error?: RunError): P
   return result;
 }
 
-async function reach(tx: Tx, runId: string, end: RunEnd, data: RunData): Promise<RunEnd | undefined> {
+async function moveToEnd(tx: Tx, runId: string, end: RunEnd, data: RunData): Promise<RunEnd | undefined> {
   if (await moveRun(tx, runId, end, data)) return end;
   return (await moveRun(tx, runId, 'cancelled', data)) ? 'cancelled' : undefined;
 }

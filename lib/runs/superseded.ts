@@ -20,7 +20,7 @@ export const planOf = async (tx: Tx, id: string): Promise<Plan | undefined> =>
   readablePlan(await tx.run.findUnique({ where: { id }, select: { plan: true } }));
 
 /** Returns whether a newer run with this plan keeps a stopped one from being resumed. */
-export async function ends(
+export async function preventsResume(
   tx: Tx,
   { kind, lane, createdAt, clockResets }: Omit<Newer, 'id' | 'status'>,
   plan: () => Promise<Plan | undefined>,
@@ -51,7 +51,7 @@ export async function supersededBy(run: Stopped, tx: Tx = db()): Promise<Newer |
     select: { id: true, kind: true, lane: true, status: true, ...position },
     orderBy: newestFirst,
   });
-  for (const newer of all) if (await ends(tx, newer, () => planOf(tx, newer.id), run)) return newer;
+  for (const newer of all) if (await preventsResume(tx, newer, () => planOf(tx, newer.id), run)) return newer;
   return undefined;
 }
 

@@ -8,7 +8,7 @@ import type { ActionContext, Saw, Wait, WaitRunner } from './action';
 import type { Redact } from './error-view';
 import { emitRunEvent } from './events';
 import { saveObservation } from './observations';
-import { isStopError, settledOrLeft } from './stop';
+import { awaitWithGrace, isStopError } from './stop';
 import type { RunError, WaitView } from './view';
 import { SKIPPED } from './wait';
 import { liveWaits, observationName, skipsIn, storedWaits } from './wait-store';
@@ -77,15 +77,16 @@ export function waitRunner(attempt: number, redact: Redact, graceMs: number): Wa
       if (await isSkipped()) return SKIPPED;
       emitRunEvent({ runId, what: 'progress' });
       const working = untilAborted(work(contextFor(ctx, skipped.signal, saw), saw), skipped.signal);
-      return await settledOrLeft(working, ctx.signal, graceMs);
+      return await awaitWithGrace(working, ctx.signal, graceMs);
     } catch (error) {
       const { reason } = ctx.signal;
       if (isStopError(reason) && reason.stopCause !== 'deadline') throw error;
       if (await isSkipped()) return SKIPPED;
-      const untold = cannotTellOf(error);
-      if (untold) saw(untold);
+      const cannotTell = cannotTellOf(error);
+      if (cannotTell) saw(cannotTell);
       else if (isAppError(error) && (view.check || !view.seen)) saw(asCannotTell(error));
-      if (untold && view.check && (await isWaived(ctx, error))) return await passWaived(ctx, view, attempt);
+      if (cannotTell && view.check && (await isWaived(ctx, error)))
+        return await passWaived(ctx, view, attempt);
       const failed = { attempt, view: { ...view, state: 'failed' as const } };
       await saveObservation(runId, observationName(failed), failed);
       throw error;

@@ -17,7 +17,7 @@ import { outcome } from '@/lib/testing/outcome';
 import { storeCluster } from '@/lib/testing/rows';
 import { planOf } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { lookAgain } from './keep-serving/recheck';
+import { recheckBeforeStop } from './keep-serving/recheck';
 import { accountsUndone } from './rewind/findings';
 import * as present from './rewind/present';
 import * as points from './rewind/rewind-point';
@@ -61,7 +61,7 @@ test.each([
     Object.assign(node, { condition: 'down', inContact: 'no' });
   vi.spyOn(states, 'freshState').mockResolvedValue(state);
   const plan = planOf({ steps: [{ key: 'stop', args: { effects: { stops: ['datanode1'] } } }] });
-  expect(await outcome(lookAgain(ctx, plan, { steps: planSteps(plan), nodes: [] }, []))).toBe(code);
+  expect(await outcome(recheckBeforeStop(ctx, plan, { steps: planSteps(plan), nodes: [] }, []))).toBe(code);
 });
 
 test.each([

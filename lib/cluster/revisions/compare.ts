@@ -57,7 +57,7 @@ export function driftOf({ key, stored, group, files }: Held): DriftItem[] {
 }
 
 /** If the Raft group itself differs from Deck, the copies on the hosts are ignored, because they eventually follow the group. */
-const saysWhat = ({ stored, group, files }: DriftItem) =>
+const driftSignature = ({ stored, group, files }: DriftItem) =>
   JSON.stringify([
     stored ?? null,
     group ?? null,
@@ -68,11 +68,11 @@ const saysWhat = ({ stored, group, files }: DriftItem) =>
 export function keepIgnored(before: readonly DriftItem[], now: readonly DriftItem[]): DriftItem[] {
   const ignored = new Map(
     before.flatMap((item) =>
-      item.ignored ? [[`${item.key}\n${item.name}\n${saysWhat(item)}`, item.ignored]] : [],
+      item.ignored ? [[`${item.key}\n${item.name}\n${driftSignature(item)}`, item.ignored]] : [],
     ),
   );
   return now.map((item) => {
-    const mark = ignored.get(`${item.key}\n${item.name}\n${saysWhat(item)}`);
+    const mark = ignored.get(`${item.key}\n${item.name}\n${driftSignature(item)}`);
     return mark ? { ...item, ignored: mark } : item;
   });
 }

@@ -56,16 +56,16 @@ async function reported(
   name: string,
 ): Promise<string> {
   const options = { timeoutMs: ASK_MS };
-  const untold = (error: unknown): string => {
+  const emptyIfRejected = (error: unknown): string => {
     if (!isAppError(error) || !session.open) throw error;
     return '';
   };
-  const value = await configValue(session, name, options).catch(untold);
+  const value = await configValue(session, name, options).catch(emptyIfRejected);
   if (value || node.role === 'agent' || session.user !== 'guest') return value;
   return consoleAccount(clusterId, [node])
     .then(({ user, password }) => session.login(user, password, options))
     .then(() => configValue(session, name, options))
-    .catch(untold);
+    .catch(emptyIfRejected);
 }
 
 const canAsk = ({ name }: SettingChange): boolean => Boolean(parameter(name)) && !isSecret(name);
@@ -86,7 +86,7 @@ export async function settingDoubts(
   const asked = changes.filter(canAsk);
   if (asked.length === 0) return [];
   const about = ({ name, to }: SettingChange) => ({ alias, name, wanted: to ?? '(default)' });
-  const judge = async (session: DdbSession, change: SettingChange): Promise<SettingDoubt> => {
+  const evaluate = async (session: DdbSession, change: SettingChange): Promise<SettingDoubt> => {
     if (change.name !== 'enableHTTPS') {
       const running = await reported(session, id, node, change.name);
       return { ...about(change), running, verdict: verdictOf(change, running) };
@@ -98,7 +98,7 @@ export async function settingDoubts(
   const all: SettingDoubt[] = [];
   try {
     await closeAfter(await openNode(node, ASK_MS), async (session) => {
-      for (const change of asked) all.push(await judge(session, change));
+      for (const change of asked) all.push(await evaluate(session, change));
     });
   } catch (error) {
     if (!isAppError(error)) throw error;

@@ -65,7 +65,7 @@ export async function editedCopies(
   group: Record<GroupKey, string> | undefined,
   via = onHost,
 ): Promise<EditedCopy[]> {
-  const judge = async (copy: Copy): Promise<EditedCopy[]> => {
+  const findEdits = async (copy: Copy): Promise<EditedCopy[]> => {
     const { key } = copy;
     const stored = documents.find((each) => each.key === key)?.text ?? '';
     const inForce = group?.[key] ?? stored;
@@ -83,7 +83,9 @@ export async function editedCopies(
     const text = (await afresh(() => readFiles([copy], via)))[0]?.text ?? copy.text;
     return [{ ...copy, text, edits: editsInCopy(key, inForce, text, [stored, ...past]) }];
   };
-  return (await Promise.all(files.filter((file): file is Copy => isGroupKey(file.key)).map(judge))).flat();
+  return (
+    await Promise.all(files.filter((file): file is Copy => isGroupKey(file.key)).map(findEdits))
+  ).flat();
 }
 
 /** While the group is silent, a value that all copies share may be its own, unless a drift check has seen otherwise. */

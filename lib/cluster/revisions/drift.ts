@@ -27,7 +27,7 @@ import { type FileContent, readFiles } from './read-files';
 import { type GroupContent, readGroup } from './read-group';
 import { recordApplied } from './record';
 import { refreshRestartMarks } from './restart-marks';
-import { lastApplied, revisionOf, type StoredRevision, settleRevisions } from './store';
+import { failUnappliedRevisions, lastApplied, revisionOf, type StoredRevision } from './store';
 import type { DriftItem, DriftReport } from './types';
 
 /** How long followers get to write a saved revision to their files. */
@@ -121,13 +121,13 @@ async function compareSettled(cluster: ResolvedCluster, stored: StoredRevision):
 }
 
 /** A run interrupted between writing and recording has still changed the cluster. If the cluster has that run's content, its revision becomes the applied one. Returns the drift from that revision. */
-async function settleHeld(
+async function recordIfWritten(
   clusterId: string,
   stored: StoredRevision,
   { items }: Compared,
 ): Promise<Compared | undefined> {
   if (items.length === 0) return undefined;
-  await settleRevisions(clusterId);
+  await failUnappliedRevisions(clusterId);
   const row = await db().configRevision.findFirst({
     where: { clusterId, status: 'failed', number: { gt: stored.number } },
     orderBy: { number: 'desc' },
@@ -166,7 +166,7 @@ async function check(clusterId: string, resolve: typeof resolveCluster): Promise
   // A run that started or finished during the comparison invalidates it.
   if ((await isBusy(clusterId)) || (await lastApplied(clusterId)).id !== stored.id)
     return driftReport(clusterId);
-  await store(clusterId, (await settleHeld(clusterId, stored, found)) ?? found);
+  await store(clusterId, (await recordIfWritten(clusterId, stored, found)) ?? found);
   await refreshRestartMarks(clusterId);
   return driftReport(clusterId);
 }

@@ -9,7 +9,13 @@ import { db } from '@/lib/platform/db/client';
 import { editsOf } from './edits';
 import { revertNote } from './notes';
 import { revertDocuments } from './revert';
-import { isRescannedSince, newestRevisions, revisionOf, type StoredRevision, settleRevisions } from './store';
+import {
+  failUnappliedRevisions,
+  isRescannedSince,
+  newestRevisions,
+  revisionOf,
+  type StoredRevision,
+} from './store';
 import type { ListedRevision, RevisionSummary, RevisionView } from './types';
 import { configView } from './view';
 
@@ -36,7 +42,7 @@ function summary(revision: StoredRevision): RevisionSummary {
 
 /** Returns the last 500 revisions of a cluster, newest first. */
 export async function listRevisions(clusterId: string): Promise<ListedRevision[]> {
-  await settleRevisions(clusterId);
+  await failUnappliedRevisions(clusterId);
   return (await newestRevisions(clusterId, MAX_LISTED)).map((revision) => {
     const edits = editsOf(revision.changes);
     return { ...summary(revision), edits: edits.slice(0, MAX_EDITS), editCount: edits.length };
@@ -44,7 +50,7 @@ export async function listRevisions(clusterId: string): Promise<ListedRevision[]
 }
 
 async function stored(clusterId: string, number: number): Promise<StoredRevision> {
-  await settleRevisions(clusterId);
+  await failUnappliedRevisions(clusterId);
   const where = { clusterId_number: { clusterId, number } };
   const row = number > MAX_STORED_INTEGER ? null : await db().configRevision.findUnique({ where });
   if (row) return revisionOf(row);

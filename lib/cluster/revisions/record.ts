@@ -16,7 +16,7 @@ import { forgetView } from './view';
  * Updates the spec to match these config files where it can. Returns log messages about what the spec cannot
  * represent.
  */
-export async function keepSpecInStep(
+export async function updateSpecFromFiles(
   tx: Tx,
   clusterId: string,
   documents: ConfigDocument[],
@@ -91,7 +91,7 @@ async function record(tx: Tx, revision: StoredRevision, restart: readonly string
   const { id, clusterId, number, documents, author, authorId, changes, runId } = revision;
   const at = new Date();
   await tx.configRevision.update({ where: { id }, data: { status: 'applied', appliedAt: at } });
-  const notes = await keepSpecInStep(tx, clusterId, documents);
+  const notes = await updateSpecFromFiles(tx, clusterId, documents);
   await markForRestart(tx, clusterId, number, restart);
   const { name } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
   const run = runId ? await tx.run.findUnique({ where: { id: runId }, select: { note: true } }) : null;

@@ -39,7 +39,11 @@ export async function clearRestartMarks(clusterId: string, alias: string, starte
 }
 
 /** Returns the settings that a running node does not have yet, or all of them if it does not respond. */
-async function stillOpen(clusterId: string, node: NodeArgs, open: OpenSetting[]): Promise<OpenSetting[]> {
+async function settingsNotInEffect(
+  clusterId: string,
+  node: NodeArgs,
+  open: OpenSetting[],
+): Promise<OpenSetting[]> {
   if (!open.some(({ online }) => online !== undefined)) return open;
   try {
     const account = await consoleAccount(clusterId, [node]);
@@ -59,7 +63,7 @@ async function stillOpen(clusterId: string, node: NodeArgs, open: OpenSetting[])
 }
 
 /** Compares the running settings of marked nodes with the last revision, and clears the marks of those that match. */
-export async function settleMarks(clusterId: string, nodes: NodeArgs[]): Promise<void> {
+export async function clearSatisfiedMarks(clusterId: string, nodes: NodeArgs[]): Promise<void> {
   const marks = (await marksOf(clusterId, nodes)).filter(({ startedWith }) => startedWith !== null);
   if (marks.length === 0) return;
   const from = Math.min(...marks.map(({ startedWith }) => startedWith ?? 0));
@@ -76,7 +80,7 @@ export async function settleMarks(clusterId: string, nodes: NodeArgs[]): Promise
     if (!node || since[0]?.number !== startedWith) return;
     const texts = since.map(({ documents }) => documents);
     const changed = openSettings(texts, alias).filter(({ name }) => !overrideOf(overrides, alias, name));
-    const open = await stillOpen(clusterId, node, changed);
+    const open = await settingsNotInEffect(clusterId, node, changed);
     // Keep the mark if a newer revision has set it again.
     const where = { clusterId, alias, revision };
     if (open.length === 0) await db().restartMark.deleteMany({ where });
@@ -150,5 +154,5 @@ export async function refreshRestartMarks(clusterId: string): Promise<void> {
   const known = new Set(nodes.map(({ alias }) => alias));
   await db().restartMark.deleteMany({ where: { clusterId, alias: { notIn: [...known] } } });
   await confirmRestarts(cluster, nodes);
-  await settleMarks(clusterId, nodes);
+  await clearSatisfiedMarks(clusterId, nodes);
 }

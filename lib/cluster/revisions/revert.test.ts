@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
 import { documentOf } from './documents';
-import { putBack, revertDocuments } from './revert';
+import { restoredTexts, revertDocuments } from './revert';
 
 const document = (key: 'cluster.cfg' | 'cluster.nodes', text: string): ConfigDocument => ({
   key,
@@ -43,6 +43,6 @@ it('a rollback records the files that went back, without their hand edits', () =
   const earlier = files('workerNum=1\n', 'workerNum=1\n');
   const last = files('workerNum=2\n', 'workerNum=2\n');
   const live = files('workerNum=1\nmyOwn=1\n', 'workerNum=2\nmyOwn=1\n');
-  expect([...putBack(earlier, last, live)]).toEqual([['agent.cfg:agent1', 'workerNum=1\n']]);
-  expect(putBack(earlier, last, last).size).toBe(0);
+  expect([...restoredTexts(earlier, last, live)]).toEqual([['agent.cfg:agent1', 'workerNum=1\n']]);
+  expect(restoredTexts(earlier, last, last).size).toBe(0);
 });

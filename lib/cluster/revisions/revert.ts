@@ -26,7 +26,7 @@ export function revertDocuments(
  * Returns, by key, the earlier text of each file whose live content is nearer to it than to the last revision. Edits
  * that were made by hand thus remain drift.
  */
-export function putBack(
+export function restoredTexts(
   earlier: readonly ConfigDocument[],
   last: readonly ConfigDocument[],
   live: readonly ConfigDocument[],

@@ -6,8 +6,8 @@ import { db } from '@/lib/platform/db/client';
 import { requesterOf } from '@/lib/runs/store';
 import { documentOf } from './documents';
 import { diffOf } from './file-locations';
-import { keepSpecInStep } from './record';
-import { putBack } from './revert';
+import { updateSpecFromFiles } from './record';
+import { restoredTexts } from './revert';
 import { newestApplied, nextNumber, revisionAt, storeRevision } from './store';
 import { configView, forgetView } from './view';
 
@@ -23,7 +23,7 @@ export async function recordRolledBack(clusterId: string, runId: string, time: D
     resolveCluster(clusterId),
     untilAborted(configView(clusterId, { fresh: true }), AbortSignal.timeout(READ_MS)),
   ]);
-  const back = putBack(earlier.documents, last.documents, view.documents);
+  const back = restoredTexts(earlier.documents, last.documents, view.documents);
   if (back.size === 0) return;
   const documents = last.documents.map(({ key, text }) => documentOf(key, back.get(key) ?? text));
   const changes = last.documents.flatMap(({ key, text }) => {
@@ -35,7 +35,7 @@ export async function recordRolledBack(clusterId: string, runId: string, time: D
     const number = await nextNumber(tx, clusterId);
     const made = { clusterId, number, runId, note: '', revertOf: earlier.number, appliedAt: new Date() };
     await storeRevision(tx, { ...made, kind: 'revert', documents, changes, restart: [] }, actor);
-    await keepSpecInStep(tx, clusterId, documents);
+    await updateSpecFromFiles(tx, clusterId, documents);
   });
   forgetView(clusterId);
 }

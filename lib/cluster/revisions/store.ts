@@ -185,7 +185,7 @@ export async function storeRevision(
 }
 
 /** Marks revisions as failed if their run ended without applying them. Resuming that run still applies them. */
-export async function settleRevisions(clusterId: string): Promise<void> {
+export async function failUnappliedRevisions(clusterId: string): Promise<void> {
   const pending = await db().configRevision.findMany({
     where: { clusterId, status: 'pending' },
     select: { id: true, runId: true },

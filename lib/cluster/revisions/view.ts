@@ -14,7 +14,7 @@ import { nextSpec } from './next-spec';
 import { readFiles } from './read-files';
 import { readGroup } from './read-group';
 import { readOverrides } from './read-overrides';
-import { lastApplied, settleRevisions } from './store';
+import { failUnappliedRevisions, lastApplied } from './store';
 import type { ConfigView } from './types';
 
 const reading = () => singleton('config-views', () => new Map<string, Promise<ConfigView>>());
@@ -61,7 +61,7 @@ async function fileDocuments(cluster: ResolvedCluster): Promise<Map<string, Read
 const lost: Text = { en: 'Deck has no stored copy of this config file.', zh: 'Deck 没有保存过该配置文件。' };
 
 async function read(clusterId: string): Promise<ConfigView> {
-  await settleRevisions(clusterId);
+  await failUnappliedRevisions(clusterId);
   const [stored, cluster] = await Promise.all([lastApplied(clusterId), resolveCluster(clusterId)]);
   const [overrides, ...parts] = await Promise.all([
     readOverrides(cluster.installations.flatMap(nodesIn)),

@@ -99,19 +99,19 @@ const scriptsWait = ({ alias }: NodeArgs): Wait => ({
 type State = StartScripts['state'] | undefined;
 
 function watchScripts(ctx: HostContext, node: NodeArgs, saw: Saw): Promise<State | 'gone'> {
-  let told: string | undefined;
+  let logged: string | undefined;
   let cleanAt = performance.now();
   let hasJobs = false;
   return pollNodes(ctx, { ...startOf(node), withinMs: SCRIPTS_MS }, async (): Promise<State | 'gone'> => {
     const found = await scriptsOf(ctx, node);
     if (!found) return 'gone';
     const { running, state } = found;
-    if (running && running !== told)
+    if (running && running !== logged)
       ctx.log({
         en: `${node.alias}: waiting for ${running} to finish`,
         zh: `${node.alias}：等待 ${running} 执行完毕`,
       });
-    told = running;
+    logged = running;
     if (!found.suspect) cleanAt = performance.now();
     if (state !== 'loading' || performance.now() - cleanAt >= SUSPECT_MS) return state;
     if (running) return undefined;

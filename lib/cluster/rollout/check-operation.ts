@@ -16,7 +16,13 @@ import { skippable } from '@/lib/runs/wait';
 import { CheckOperationArgs } from './args';
 import { beforeStop } from './await-replicas';
 import { requireMajority } from './keep-majority';
-import { agentRefusal, goneRefusal, leaderRefusal, loneRefusal, refused } from './refusals';
+import {
+  agentRefusal,
+  blockerError,
+  lastReplicaRefusal,
+  leaderRefusal,
+  unknownNodesRefusal,
+} from './refusals';
 import { tallyOnNodes } from './replica-evidence';
 import { stopNodesAction } from './stop-nodes';
 
@@ -24,7 +30,7 @@ const RETRIES = 3;
 const RETRY_MS = 1000;
 
 /** A start is first aid, so neither an election nor one late answer may fail it. */
-async function askPatiently(
+async function askWithRetries(
   ctx: ActionContext,
   { start, controllers }: CheckOperationArgs,
 ): Promise<LeaderView> {
@@ -39,11 +45,11 @@ function requireKnown({ nodes }: CheckOperationArgs, view: LeaderView): void {
   if (!view.leader) return;
   const known = new Set(view.nodes.map(({ alias }) => alias));
   const gone = nodes.filter(({ alias }) => !known.has(alias));
-  if (gone.length > 0) throw refused(goneRefusal(gone.map(({ alias }) => alias)));
+  if (gone.length > 0) throw blockerError(unknownNodesRefusal(gone.map(({ alias }) => alias)));
 }
 
 /** Where the leader cannot tell, the data nodes may still show a last replica. Anything less needs the user's word. */
-async function loneOnNodes(
+async function lastReplicasFromNodes(
   ctx: ActionContext,
   error: unknown,
   leaving: NodeArgs[],
@@ -69,26 +75,26 @@ async function requireReplicas(
   const aliases = data.map(({ alias }) => alias);
   const lone = await onLeaderInRun(ctx, clusterId, controllers, (session) =>
     loneChunks(session, aliases, online),
-  ).catch((error: unknown) => loneOnNodes(ctx, error, data, online));
+  ).catch((error: unknown) => lastReplicasFromNodes(ctx, error, data, online));
   if (lone.count === 0) return;
   const remedy = {
     en: 'First start the nodes that hold the other replicas, then try again. To stop these nodes anyway, request the operation again and confirm its new review.',
     zh: '请先启动其他副本所在的节点，然后重试。若仍要停止这些节点，请重新发起该操作并再次确认。',
   };
-  throw refused({ ...loneRefusal(data, lone), remedy }, lone.examples.join('\n'));
+  throw blockerError({ ...lastReplicaRefusal(data, lone), remedy }, lone.examples.join('\n'));
 }
 
 function requireAgents({ start, controllers }: CheckOperationArgs, view: LeaderView): void {
   if (start.length === 0) return;
   if (!view.leader) {
     const up = view.controllers.filter(({ reachable }) => reachable).length;
-    throw strangerIn(view) ?? refused(leaderRefusal(start, up, controllers.length));
+    throw strangerIn(view) ?? blockerError(leaderRefusal(start, up, controllers.length));
   }
   const rows = new Map(view.nodes.map((row) => [row.alias, row]));
   for (const node of start) {
     const agent = rows.get(rows.get(node.alias)?.agentSite.split(':')[2] ?? '');
     if (agent && !agent.online)
-      throw refused(agentRefusal([node], [{ ...node, alias: agent.alias, address: agent.host }]));
+      throw blockerError(agentRefusal([node], [{ ...node, alias: agent.alias, address: agent.host }]));
   }
 }
 
@@ -108,7 +114,7 @@ export const checkOperation: Action<CheckOperationArgs> = {
     ],
   }),
   async check(ctx, args) {
-    const view = await askPatiently(ctx, args);
+    const view = await askWithRetries(ctx, args);
     requireKnown(args, view);
     const leaving = args.away.map(({ alias }) => alias);
     if (args.ha) await requireMajority(ctx, args.controllers, leaving);

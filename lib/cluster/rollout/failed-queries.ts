@@ -31,7 +31,7 @@ export class FailedQueries {
 }
 
 /** Returns those of these checks that could not tell. */
-export const untoldOf = (
+export const checksThatCannotTell = (
   { cannotTell = [] }: Unanswered,
   checks: CheckName[],
 ): (CannotTell & { check: CheckName })[] =>

@@ -5,13 +5,13 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
 import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
-import { type Unanswered, untoldOf } from './failed-queries';
+import { checksThatCannotTell, type Unanswered } from './failed-queries';
 
 export const GATE_CHECKS: CheckName[] = ['replicas', 'recovery'];
 
 /** Returns a hazard for each check of the gates that cannot tell. */
-export const untoldGateFindings = (facts: Unanswered): Finding[] =>
-  untoldOf(facts, GATE_CHECKS).map(cannotTellFinding);
+export const cannotTellGateFindings = (facts: Unanswered): Finding[] =>
+  checksThatCannotTell(facts, GATE_CHECKS).map(cannotTellFinding);
 
 /** Returns the blocker for controllers that the gate would wait for, since no node can be started during the run. */
 export function controllersDownFindings(down: { alias: string }[]): Finding[] {

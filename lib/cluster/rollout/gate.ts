@@ -17,7 +17,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import { errorLine, inOneLine } from '@/lib/runs/log-words';
 import { waiversOf } from '@/lib/runs/waivers';
 import type { RoundArgs } from './args';
-import { durationOf, keepScan, membersOf, type Scan, takeScan } from './last-scan';
+import { durationOf, keepScan, membershipKey, type Scan, takeScan } from './last-scan';
 import { noteRecovered } from './recovered';
 import { bestTally, openTasks } from './replica-evidence';
 
@@ -39,7 +39,7 @@ interface Observation {
   chunks?: ChunkState;
   scan?: Scan;
   /** The only blocker is chunks with no replica on any other node, which waiting cannot fix. */
-  forGood?: boolean;
+  onlyLastReplicas?: boolean;
   /** Every data node is online, and those that stay hold every chunk. */
   covered?: boolean;
 }
@@ -47,13 +47,19 @@ interface Observation {
 const POLL_EVERY_MS = 1000;
 /** The gate must be open for this many polls in a row, because the leader notices a lagging replica only after its node has reported. */
 const STEADY_POLLS = 3;
-const TOLD_AGAIN_MS = 30_000;
+const LOG_AGAIN_MS = 30_000;
 /** Longer than an election or a brief network outage. After this, a lost majority fails any wait, and a missing leader fails a wait for data. */
-const UNLED_MS = 45_000;
+const NO_LEADER_MS = 45_000;
 /** Long enough for replicas being written, and for nodes to report theirs to a new leader. Waiting longer does not help data with no other replica. */
-const LONE_MS = 120_000;
+const LAST_REPLICA_MS = 120_000;
 /** Errors caused by an election or a leader that just went down. */
-const passing = ['DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-LEADER', 'DDB-NOT-READY'] as const;
+const TRANSIENT = [
+  'DDB-UNREACHABLE',
+  'DDB-TIMEOUT',
+  'DDB-CLOSED',
+  'DDB-NOT-LEADER',
+  'DDB-NOT-READY',
+] as const;
 
 interface Data {
   scan: Scan;
@@ -85,7 +91,7 @@ const serverSeen = (isUp: boolean): Text =>
     ? { en: 'the server is up', zh: '节点在线' }
     : { en: 'the server does not respond', zh: '节点没有响应' };
 
-function quorumSeen({ controllers, leaving }: GateArgs, view: LeaderView) {
+function quorumStatus({ controllers, leaving }: GateArgs, view: LeaderView) {
   const ha = controllers.length > 1;
   const up = view.controllers.filter(isInContact).length;
   const cutOff = controllers.filter((_, at) => view.controllers[at]?.cutOff);
@@ -110,7 +116,10 @@ function quorumSeen({ controllers, leaving }: GateArgs, view: LeaderView) {
   };
 }
 
-function loneSeen({ leaving, confirmed }: GateArgs, lone: number | undefined): { ok: boolean; seen: Text[] } {
+function lastReplicaStatus(
+  { leaving, confirmed }: GateArgs,
+  lone: number | undefined,
+): { ok: boolean; seen: Text[] } {
   if (lone === undefined) return { ok: true, seen: [] };
   const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
   if (lone === 0) {
@@ -127,7 +136,7 @@ function loneSeen({ leaving, confirmed }: GateArgs, lone: number | undefined): {
 async function inspectAt(ctx: ActionContext, args: GateArgs, isLast: boolean): Promise<Observation> {
   const view = await askControllers(args.controllers);
   const earlier = takeScan(ctx, args.leaving, view, isLast);
-  const quorum = quorumSeen(args, view);
+  const quorum = quorumStatus(args, view);
   if (!view.leader || args.quorumOnly)
     return { open: quorum.ok, led: quorum.ok, lost: quorum.lost, seen: quorum.seen };
   // The review asks about this, but a new version may only just have become the leader.
@@ -137,11 +146,11 @@ async function inspectAt(ctx: ActionContext, args: GateArgs, isLast: boolean): P
     const began = performance.now();
     const { scan, recovering, offline } = await askData(ctx, args, view, earlier);
     const tookMs = performance.now() - began;
-    if (tookMs >= SLOW_MS && membersOf(await askControllers(args.controllers)) !== membersOf(view))
+    if (tookMs >= SLOW_MS && membershipKey(await askControllers(args.controllers)) !== membershipKey(view))
       return { open: false, led: quorum.ok, lost: quorum.lost, seen: changedSeen };
     const { chunks, incomplete } = scan.tally;
     const [lone] = scan.tally.lone;
-    const replicas = loneSeen(args, lone);
+    const replicas = lastReplicaStatus(args, lone);
     const complete = incomplete === 0 && recovering === 0;
     const seen = [
       {
@@ -161,17 +170,17 @@ async function inspectAt(ctx: ActionContext, args: GateArgs, isLast: boolean): P
       chunks: { chunks, incomplete, recovering },
       scan,
       covered: lone === 0 && offline.length === 0,
-      forGood: quorum.ok && complete && !replicas.ok && offline.length === 0,
+      onlyLastReplicas: quorum.ok && complete && !replicas.ok && offline.length === 0,
     };
   } catch (error) {
     ctx.signal.throwIfAborted();
-    if (!isDdbError(error, ...passing)) throw error;
+    if (!isDdbError(error, ...TRANSIENT)) throw error;
     const seen = inOneLine([quorum.seen, errorLine(error)]);
     return { open: false, led: quorum.ok, lost: quorum.lost, seen };
   }
 }
 
-function stalledSeen(seen: Text, stalled: string[]): Text {
+function withStalledWrites(seen: Text, stalled: string[]): Text {
   const some = stalled.slice(0, 3).join(', ');
   const en = `waiting for the transactions on ${counted(stalled.length, 'chunk')} to finish: ${some}`;
   return inOneLine([seen, { en, zh: `等待 ${stalled.length} 个分区上的事务结束：${some}` }]);
@@ -197,7 +206,7 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
   });
 }
 
-function loneError({ leaving }: GateArgs, seen: Text): AppError {
+function lastReplicaError({ leaving }: GateArgs, seen: Text): AppError {
   const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
   return new AppError('ROLLING-LAST-REPLICA', {
     en: `Some data is stored only on ${data}, so stopping ${data} would make that data unavailable. Waiting will not help, because the cluster is not creating another replica of that data.`,
@@ -215,18 +224,18 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
 class GateTimer {
   private ledAt = performance.now();
   private majorityAt = performance.now();
-  private hopefulAt = performance.now();
+  private waitMayHelpAt = performance.now();
 
   constructor(private readonly args: GateArgs) {}
 
-  record({ led, lost, forGood, seen }: Observation): void {
+  record({ led, lost, onlyLastReplicas, seen }: Observation): void {
     const now = performance.now();
     if (led) this.ledAt = now;
     if (!lost) this.majorityAt = now;
-    if (!forGood) this.hopefulAt = now;
+    if (!onlyLastReplicas) this.waitMayHelpAt = now;
     const ledFor = this.args.leaving.length === 0 ? this.ledAt : this.majorityAt;
-    if (now - ledFor > UNLED_MS) throw closedError(this.args, seen);
-    if (now - this.hopefulAt > LONE_MS) throw loneError(this.args, seen);
+    if (now - ledFor > NO_LEADER_MS) throw closedError(this.args, seen);
+    if (now - this.waitMayHelpAt > LAST_REPLICA_MS) throw lastReplicaError(this.args, seen);
   }
 }
 
@@ -238,7 +247,7 @@ export async function awaitGate(
   checks = STEADY_POLLS,
 ): Promise<void> {
   let steady = 0;
-  let told = { seen: { en: '', zh: '' }, at: 0 };
+  let logged = { seen: { en: '', zh: '' }, at: 0 };
   let stalled: string[] = [];
   const timer = new GateTimer(args);
   const noteLeft = watchBacklog();
@@ -257,12 +266,14 @@ export async function awaitGate(
       // One poll cannot tell a write from a transaction that is stuck.
       stalled = steady === 1 && checks > 1 ? writes : stalled.filter((each) => writes.includes(each));
       const observed =
-        steady >= needed && stalled.length > 0 ? { ...found, seen: stalledSeen(found.seen, stalled) } : found;
+        steady >= needed && stalled.length > 0
+          ? { ...found, seen: withStalledWrites(found.seen, stalled) }
+          : found;
       if (chunks) ctx.progress(chunks.chunks - chunks.incomplete, chunks.chunks, 'chunks');
       // A chunk may be listed as complete while a task still copies it.
       if (chunks) noteLeft(chunks.incomplete + chunks.recovering);
-      if (observed.seen.en !== told.seen.en || performance.now() - told.at > TOLD_AGAIN_MS) {
-        told = { seen: observed.seen, at: performance.now() };
+      if (observed.seen.en !== logged.seen.en || performance.now() - logged.at > LOG_AGAIN_MS) {
+        logged = { seen: observed.seen, at: performance.now() };
         ctx.log(observed.seen);
       }
       timer.record(observed);
@@ -273,5 +284,5 @@ export async function awaitGate(
     },
     POLL_EVERY_MS,
   );
-  if (!open) throw closedError(args, told.seen);
+  if (!open) throw closedError(args, logged.seen);
 }

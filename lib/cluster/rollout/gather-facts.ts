@@ -13,7 +13,7 @@ import { scalar } from '@/lib/protocols/dolphindb/values';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { FailedQueries } from './failed-queries';
 import type { OperateFacts, OperateVerb } from './operate-facts';
-import { strangerRefusal } from './refusals';
+import { otherClusterRefusal } from './refusals';
 import { askNodesInstead, reviewReplicas } from './review-replicas';
 import { nodeStatus } from './status-snapshot';
 
@@ -63,14 +63,14 @@ async function chunkFacts(
   };
 }
 
-async function levelOf(session: DdbSession): Promise<'CRASH' | 'OFFLINE'> {
+async function autoRestartLevel(session: DdbSession): Promise<'CRASH' | 'OFFLINE'> {
   const value = scalar(await session.call('getConfig', ['datanodeRestartLevel']));
   return String(value ?? '').toUpperCase() === 'OFFLINE' ? 'OFFLINE' : 'CRASH';
 }
 
-async function restartOf(session: DdbSession): Promise<Pick<OperateFacts, 'restart'>> {
+async function autoRestartFacts(session: DdbSession): Promise<Pick<OperateFacts, 'restart'>> {
   const seconds = await restartInterval(session);
-  return seconds > 0 ? { restart: { seconds, level: await levelOf(session) } } : {};
+  return seconds > 0 ? { restart: { seconds, level: await autoRestartLevel(session) } } : {};
 }
 
 const restartUnknown = { restartUnknown: true } as const;
@@ -91,7 +91,7 @@ async function dataFacts(
     await input.account(),
     async (session) => {
       const chunks = await chunkFacts(session, input, online, failed).catch(failed.note);
-      const restart = (await restartOf(session).catch(failed.note)) ?? restartUnknown;
+      const restart = (await autoRestartFacts(session).catch(failed.note)) ?? restartUnknown;
       return { ...chunks, ...restart };
     },
     options,
@@ -115,7 +115,7 @@ export async function operateFacts(input: FactsInput): Promise<OperateFacts> {
       ? (controllers.find(({ address, port }) => address === leader.host && port === leader.port)?.alias ??
         null)
       : null,
-    ...(stranger && { stranger: strangerRefusal(stranger) }),
+    ...(stranger && { stranger: otherClusterRefusal(stranger) }),
     controllersUp: up.filter((alias) => !cutOff.includes(alias)),
     ...(cutOff.length > 0 && { cutOff }),
     online: leader ? view.nodes.filter((row) => row.online).map(({ alias }) => alias) : [],

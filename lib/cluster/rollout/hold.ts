@@ -18,9 +18,10 @@ async function run(ctx: ActionContext, command: string): Promise<void> {
   await conn.exec(command, { timeoutMs: CHECK_MS, signal: ctx.signal, label: command });
 }
 
-const holding = (dir: string) => `mkdir -p ${quote(ownPathsOf(dir).staging)} && : > ${quote(holdPath(dir))}`;
+const holdCommand = (dir: string) =>
+  `mkdir -p ${quote(ownPathsOf(dir).staging)} && : > ${quote(holdPath(dir))}`;
 /** Returns the command that lets an installation's services start its nodes again. */
-export const releasing = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
+export const releaseCommand = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
 
 /**
  * Keeps an installation's services from starting its nodes. Running nodes are left alone. Newer systemd skips a unit's
@@ -34,10 +35,10 @@ export const holdServices: Action<HoldArgs> = {
   effects: () => ({ holds: true }),
   needs: ({ dir }) => [{ writable: [ownPathsOf(dir).staging] }],
   describe: ({ dir }) => ({
-    commands: [`${holding(dir)}   # the units have ConditionPathExists=! of it`],
+    commands: [`${holdCommand(dir)}   # the units have ConditionPathExists=! of it`],
   }),
   check: async (ctx, { dir }) => ((await hasHold(await hostOf(ctx), dir)) ? 'done' : 'needed'),
-  apply: (ctx, { dir }) => run(ctx, holding(dir)),
+  apply: (ctx, { dir }) => run(ctx, holdCommand(dir)),
 };
 
 /** Lets the services of an installation start its nodes again. */
@@ -45,9 +46,9 @@ export const releaseServices: Action<HoldArgs> = {
   name: 'release-services',
   impact: 'routine',
   args: HoldArgs,
-  describe: ({ dir }) => ({ commands: [releasing(dir)] }),
+  describe: ({ dir }) => ({ commands: [releaseCommand(dir)] }),
   check: async (ctx, { dir }) => ((await hasHold(await hostOf(ctx), dir)) ? 'needed' : 'done'),
-  apply: (ctx, { dir }) => run(ctx, releasing(dir)),
+  apply: (ctx, { dir }) => run(ctx, releaseCommand(dir)),
 };
 
 /** Returns the steps that undo the holds among these steps. */

@@ -7,7 +7,7 @@ import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { acceptedFor } from '@/lib/runs/accepted';
 import type { ActionContext } from '@/lib/runs/action';
-import { majorityRefusal, refused } from './refusals';
+import { blockerError, majorityRefusal } from './refusals';
 
 /** By the alias of a controller, whether its host can connect to each controller on another host. */
 type Links = Map<string, Map<string, boolean>>;
@@ -80,5 +80,5 @@ export async function requireMajority(
   const staying = controllers.filter((node) => !leaves(node));
   if (hasMajority(left.length + (await acceptedAsSilent(ctx, staying, view)), total)) return;
   const cutOff = responding.flatMap((node) => (leaves(node) || left.includes(node) ? [] : node.alias));
-  throw refused(majorityRefusal(now.filter(leaves), left.length, total, cutOff));
+  throw blockerError(majorityRefusal(now.filter(leaves), left.length, total, cutOff));
 }

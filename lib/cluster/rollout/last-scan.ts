@@ -34,7 +34,7 @@ export const durationOf = ({ began, ended }: Scan): number => ended - began;
 export const onlineData = ({ nodes }: LeaderView): string[] =>
   nodes.flatMap(({ alias, role, online }) => (online && role === 'datanode' ? alias : []));
 
-export const membersOf = (view: LeaderView): string =>
+export const membershipKey = (view: LeaderView): string =>
   JSON.stringify([view.leader?.alias, view.controllers.map(isInContact), onlineData(view).sort()]);
 
 /** Returns what a scan must count for the stop of these nodes. */
@@ -43,13 +43,13 @@ export function outagesOf(leaving: NodeArgs[], view: LeaderView): Outage[] {
   return away.length > 0 ? [{ away, online: onlineData(view) }] : [];
 }
 
-const termsOf = ({ runId }: Run, leaving: NodeArgs[], view: LeaderView): string =>
-  JSON.stringify([runId, leaving.map(({ alias }) => alias), membersOf(view)]);
+const scanKey = ({ runId }: Run, leaving: NodeArgs[], view: LeaderView): string =>
+  JSON.stringify([runId, leaving.map(({ alias }) => alias), membershipKey(view)]);
 
 /** Offers a scan that has just ended to the next check for the stop of these nodes. A quick one is simply repeated. */
 export function keepScan(run: Run, leaving: NodeArgs[], scan: Scan): void {
   if (durationOf(scan) < SLOW_MS) dropScan(run);
-  else kept().set(run.clusterId, { scan, terms: termsOf(run, leaving, scan.view) });
+  else kept().set(run.clusterId, { scan, terms: scanKey(run, leaving, scan.view) });
 }
 
 /** Must precede every stop and start. */
@@ -59,7 +59,7 @@ export const dropScan = ({ clusterId }: Run): void => void kept().delete(cluster
 export function takeScan(run: Run, leaving: NodeArgs[], view: LeaderView, isLast: boolean): Scan | undefined {
   const last = kept().get(run.clusterId);
   dropScan(run);
-  if (last?.terms !== termsOf(run, leaving, view)) return undefined;
+  if (last?.terms !== scanKey(run, leaving, view)) return undefined;
   const { scan } = last;
   const limitMs = isLast ? Math.min(durationOf(scan) * FRESH_PART, LATEST_MS) : durationOf(scan);
   return performance.now() - scan.ended <= limitMs ? scan : undefined;

@@ -4,10 +4,10 @@ import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker, namesOf } from '@/lib/core/topology/nodes';
-import { untoldOf } from './failed-queries';
+import { checksThatCannotTell } from './failed-queries';
 import type { OperateFacts } from './operate-facts';
 
-const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
+const withRole = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
 
 /** Returns the notice if it applies. */
 const notice = (
@@ -42,7 +42,7 @@ function restartNotice({ restart, restartUnknown, unanswered }: OperateFacts): F
 
 /** Returns the notice for a stop of the leader. `controllers` is how many the cluster has. */
 export function leaderNotice(away: NodeArgs[], leader: string | undefined, controllers: number): Finding[] {
-  const leaves = are(away, 'controller').some(({ alias }) => alias === leader);
+  const leaves = withRole(away, 'controller').some(({ alias }) => alias === leader);
   if (controllers === 1)
     return notice(leaves, 'OPERATE-LEADER', {
       en: `${leader} is the cluster’s only controller. Until it runs again, clients cannot read or write DFS tables, and no data or compute node can be started.`,
@@ -56,9 +56,9 @@ export function leaderNotice(away: NodeArgs[], leader: string | undefined, contr
 
 /** Returns what is unavailable while these data nodes, compute nodes and agents are down. `isOutage`: writes fail, though the user did not ask for a stop. */
 export function lossNotices(away: NodeArgs[], isOutage: boolean): Finding[] {
-  const data = are(away, 'datanode');
-  const compute = are(away, 'computenode');
-  const agents = are(away, 'agent');
+  const data = withRole(away, 'datanode');
+  const compute = withRole(away, 'computenode');
+  const agents = withRole(away, 'agent');
   return [
     ...notice(data.length > 0 && isOutage, 'OPERATE-AWAY', {
       en: `Clients connected to ${namesOf(data)} will be disconnected. Writes can fail in the whole cluster, because fewer data nodes keep running than the replication factor (dfsReplicationFactor) requires.`,
@@ -95,7 +95,7 @@ export const downtimeNotice = (): Finding =>
   });
 
 /** Shown when Deck could not check for other replicas. */
-const loneUnknown: Text = {
+const replicasUnchecked: Text = {
   en: 'Deck could not check with the leader controller whether the data on these nodes has replicas elsewhere. Some data may therefore be unavailable while these nodes are stopped.',
   zh: 'Deck 无法向 leader 确认这些节点上的数据在其他节点上是否有副本，因此这些节点停止期间，部分数据可能不可用。',
 };
@@ -104,12 +104,12 @@ const loneUnknown: Text = {
 export function operateNotices(away: NodeArgs[], facts: OperateFacts, staysDown: boolean): Finding[] {
   if (away.length === 0) return [];
   const led = staysDown && away.some(isWorker);
-  const unknown = notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', {
-    ...loneUnknown,
+  const unknown = notice(!facts.lone && withRole(away, 'datanode').length > 0, 'OPERATE-REPLICAS', {
+    ...replicasUnchecked,
     seen: facts.unanswered,
   });
   return [
-    ...unknown.map((each) => inDoubt(each, untoldOf(facts, ['replicas'])[0])),
+    ...unknown.map((each) => inDoubt(each, checksThatCannotTell(facts, ['replicas'])[0])),
     ...(led ? restartNotice(facts) : []),
   ];
 }

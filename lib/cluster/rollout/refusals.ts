@@ -9,7 +9,7 @@ import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { downtimeNotice } from './notices';
 
 /** Returns the blocker for nodes that are no longer in the cluster. */
-export function goneRefusal(aliases: string[]): Finding {
+export function unknownNodesRefusal(aliases: string[]): Finding {
   const list = aliases.join(', ');
   return finding.error('OPERATE-GONE', {
     en: `The cluster has no node ${list}.`,
@@ -49,7 +49,10 @@ export function majorityRefusal(
 }
 
 /** Returns the finding for a stop that makes data unavailable; it can be accepted. */
-export function loneRefusal(away: { alias: string }[], lone: { count: number; examples: string[] }): Finding {
+export function lastReplicaRefusal(
+  away: { alias: string }[],
+  lone: { count: number; examples: string[] },
+): Finding {
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
   return finding.error('OPERATE-LAST-REPLICA', {
@@ -111,12 +114,12 @@ export function rollingRefusal(nodes: NodeArgs[], up: number, total: number): Fi
 }
 
 /** Returns the blocker for an operation that needs a leader when another cluster's node responds instead. */
-export function strangerRefusal({ code, text, detail }: AppError): Finding {
+export function otherClusterRefusal({ code, text, detail }: AppError): Finding {
   const remedy = detail.remedy ?? { en: 'Stop that node first.', zh: '请先停止该节点。' };
   return finding.error(code, { ...text, remedy });
 }
 
 /** Returns the error that a step or a request throws for a blocker. */
-export function refused({ rule, message, remedy }: Finding, seen?: string): AppError {
+export function blockerError({ rule, message, remedy }: Finding, seen?: string): AppError {
   return new AppError(rule, { ...message, ...(remedy && { remedy }), ...(seen && { seen }) });
 }

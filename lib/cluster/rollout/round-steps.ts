@@ -20,14 +20,14 @@ import { awaitScripts } from './await-scripts';
 import { awaitServing } from './await-serving';
 import { stillLoading } from './in-service';
 import { withSince } from './plan-time';
-import { dueOf, runningOf } from './running';
+import { nodesStillToStop, runningOf } from './running';
 
 /** The gate was passed a moment ago; after a resume it may have closed again. */
-const STILL_OPEN_MS = 120_000;
+const REPEAT_GATE_MS = 120_000;
 
 const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'datanode');
 
-function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
+function leaderMustGoLast(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
   return new AppError('ROLLING-LEADER', {
     en: `Deck cannot upgrade this host yet, because its controller, ${leader}, has become the leader. The leader’s host must be upgraded last, and these nodes on other hosts still need the upgrade: ${namesOf(old)}.`,
     zh: `暂时不能升级该主机：其上的控制节点 ${leader} 已成为 leader。leader 所在主机必须最后升级，而其他主机上的 ${namesOf(old, 'zh')} 尚未升级。`,
@@ -55,7 +55,7 @@ async function requireFollower(
   const isNew = async (node: NodeArgs) => runsPackage(clusterId, target, await versionOf(node));
   const upgraded = await Promise.all(later.map((node) => isNew(node).catch(() => false)));
   const old = later.filter((_, at) => !upgraded[at]);
-  if (old.length > 0) throw leadsHere(view, leader, old);
+  if (old.length > 0) throw leaderMustGoLast(view, leader, old);
 }
 
 /** An agent holds no data and coordinates no transaction. */
@@ -76,12 +76,12 @@ async function awaitOpen(
 }
 
 /** Repeats the gate right before a stop. Does nothing without a round. */
-export async function stillOpen(ctx: ActionContext, round: RoundArgs | undefined): Promise<void> {
-  if (round) await awaitOpen(ctx, round, Math.min(deadlineOf(ctx), performance.now() + STILL_OPEN_MS), 1);
+export async function repeatGate(ctx: ActionContext, round: RoundArgs | undefined): Promise<void> {
+  if (round) await awaitOpen(ctx, round, Math.min(deadlineOf(ctx), performance.now() + REPEAT_GATE_MS), 1);
 }
 
 /** The dry-run line for repeating the gate. */
-export const askedAgain = (round: RoundArgs | undefined): string[] =>
+export const describeRepeatedGate = (round: RoundArgs | undefined): string[] =>
   round ? [shell`# check again that ${namesOf(round.nodes)} can be stopped safely`] : [];
 
 const complete =
@@ -107,7 +107,7 @@ export const gate: Action<RoundArgs> = {
     ],
   }),
   async check(ctx, round) {
-    return (await dueOf(ctx, round.nodes, round)).length === 0 ? 'done' : 'needed';
+    return (await nodesStillToStop(ctx, round.nodes, round)).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, round) {
     const evidence = await awaitOpen(ctx, round, deadlineOf(ctx));
@@ -160,7 +160,7 @@ export const settle: Action<ControllersArgs> = {
 };
 
 /** Returns the nodes for whose stop a step scans the chunks: none in a wait for recovery, and undefined if it does not scan. */
-export function scansFor(step: PlanStep | undefined): NodeArgs[] | undefined {
+export function nodesScannedFor(step: PlanStep | undefined): NodeArgs[] | undefined {
   if (step && isStepOf(step, gate)) return RoundArgs.parse(step.args).nodes;
   return step?.action === settle.name ? [] : undefined;
 }

@@ -8,7 +8,7 @@ import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
 import type { ReadyArgs, RoundArgs } from './args';
 import { gate, ready, settle } from './round-steps';
 import { startStages } from './start-stages';
-import { allNodes, knownOf } from './steps';
+import { allNodes, controllersArgs } from './steps';
 import { heldStopStages, releaseStage, stopStages } from './stop-stages';
 
 /** Recovery of lagging replicas takes longer with more data, but exceeding this limit is a fault. */
@@ -30,7 +30,7 @@ export function leaderLast<R extends Pick<Round, 'nodes'>>(rounds: R[], leader: 
 /** Returns the stage that waits until the leader reports all chunks complete. */
 export function settleStage(context: ClusterContext): PlanStage {
   const title = { en: 'Wait until all data has recovered', zh: '等待全部数据恢复完整' };
-  return clusterStage(settle, title, knownOf(context), GATE_MS);
+  return clusterStage(settle, title, controllersArgs(context), GATE_MS);
 }
 
 /** Returns the stages of one round: gate, stop, the operation's change, start and readiness check. After a change, all data must recover before the next round. */
@@ -39,10 +39,10 @@ export function roundStages(
   { name, ...terms }: Round,
   change: PlanStage[] = [],
 ): PlanStage[] {
-  const round: RoundArgs = { ...knownOf(context), ...terms };
+  const round: RoundArgs = { ...controllersArgs(context), ...terms };
   const { nodes, since, programs } = round;
   const version = programs?.[0]?.package.version;
-  const back: ReadyArgs = { ...knownOf(context), nodes, ...(version && { version }) };
+  const back: ReadyArgs = { ...controllersArgs(context), nodes, ...(version && { version }) };
   const at = { hostId: nodes[0]?.hostId ?? '', host: nodes[0]?.address ?? '' };
   const own = (key: string, { en, zh }: Text, stages: PlanStage[]): PlanStage => {
     // Cluster-wide steps repeat in every round, so their keys include the round's name.

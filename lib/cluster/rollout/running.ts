@@ -17,7 +17,11 @@ export async function runningOf(ctx: ActionContext, nodes: NodeArgs[]): Promise<
 }
 
 /** Returns the nodes that still have to stop: running, and not yet restarted in this round. */
-export async function dueOf(ctx: ActionContext, nodes: NodeArgs[], round?: RoundArgs): Promise<Running[]> {
+export async function nodesStillToStop(
+  ctx: ActionContext,
+  nodes: NodeArgs[],
+  round?: RoundArgs,
+): Promise<Running[]> {
   const { since, programs } = round ?? {};
   const running = await runningOf(ctx, nodes);
   if (running.length > 0 && programs && (await allReplaced(ctx, programs))) return [];

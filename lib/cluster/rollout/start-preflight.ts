@@ -195,7 +195,7 @@ export async function startPreflight(ctx: PreflightContext, node: NodeArgs): Pro
  * Warns, before a running node is stopped, if its next start is in doubt. A plan that only stops nodes is never blocked
  * for that, because a stop may be urgent.
  */
-export async function restartOutlook(
+export async function nextStartFindings(
   ctx: PreflightContext,
   node: NodeArgs,
   found: Inspection,

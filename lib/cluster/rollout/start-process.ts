@@ -32,7 +32,7 @@ import { startPreflight } from './start-preflight';
 
 type Managed = 'controller' | 'agent';
 
-const inSeat = (node: NodeArgs, role: Managed): NodeArgs =>
+const withManagedRole = (node: NodeArgs, role: Managed): NodeArgs =>
   role === 'controller' && holdsMetadata(node) ? node : { ...node, role };
 
 /** Consecutive polls in which a process must be missing before it counts as exited. */
@@ -41,7 +41,7 @@ const MISSES = 3;
 /** Returns the default start command of a controller or agent, used when there is no unit and no recorded launch. */
 export function startCommand(node: NodeArgs, role: Managed): string {
   const service = serviceOf(node);
-  return service ? upCommand(node, service) : defaultStartCommand(inSeat(node, role));
+  return service ? upCommand(node, service) : defaultStartCommand(withManagedRole(node, role));
 }
 
 /** Starts a controller or agent unless it is running. Throws DEPLOY-PORT-TAKEN if another process has its port. */
@@ -50,7 +50,7 @@ export async function startUnlessRunning(
   node: NodeArgs,
   role: Managed,
 ): Promise<ConfirmStart | undefined> {
-  const running = await processOf(ctx, inSeat(node, role));
+  const running = await processOf(ctx, withManagedRole(node, role));
   if (running) {
     ctx.log({
       en: `${node.alias} is already running as process ${running.pid}, so Deck only waits for it to be ready`,

@@ -15,7 +15,7 @@ import { awaitAgents } from './await-agents';
 import { awaitLeader } from './await-leader';
 import { startNodesAction } from './start-nodes';
 import { startAgent, startController } from './start-process';
-import { allNodes, knownOf, stageTitles, stepTitle } from './steps';
+import { allNodes, controllersArgs, stageTitles, stepTitle } from './steps';
 import { verifyNodes } from './verify-nodes';
 
 /** Returns the step that starts an installation's controller or agent. With `since`, only a newer process counts as started. */
@@ -51,7 +51,7 @@ export function startStages(
         return node && isChosen(node) ? [startStep(at, node, since)] : [];
       }),
     );
-  const known = knownOf(context);
+  const known = controllersArgs(context);
   // Controllers that are not started here may be down, as long as there is a majority.
   const all = known.controllers.every(isChosen);
   const led = (own: NodeArgs[]): Args.LedNodesArgs => ({

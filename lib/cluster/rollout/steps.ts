@@ -33,7 +33,7 @@ export function agentFor({ installations }: ClusterContext, node: NodeArgs): Nod
 }
 
 /** Returns the controllers that cluster-wide steps query. */
-export function knownOf(context: ClusterContext): ControllersArgs {
+export function controllersArgs(context: ClusterContext): ControllersArgs {
   return { clusterId: context.owner.clusterId, controllers: controllersOf(context) };
 }
 
@@ -69,6 +69,6 @@ export function checkStage(
   rest: Omit<CheckOperationArgs, keyof ControllersArgs>,
 ): PlanStage {
   const title = { en: 'Check that the operation is safe to run now', zh: '确认当前可以执行' };
-  const args: CheckOperationArgs = { ...knownOf(context), ...rest };
+  const args: CheckOperationArgs = { ...controllersArgs(context), ...rest };
   return clusterStage(checkOperation, title, args, MINUTE, 'check');
 }

@@ -18,7 +18,7 @@ import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 import { StopNodesArgs } from './args';
 import { withRoundSince } from './plan-time';
-import { askedAgain, stillOpen } from './round-steps';
+import { describeRepeatedGate, repeatGate } from './round-steps';
 import { runningOf } from './running';
 import { stopNodesPreflight } from './stop-preflight';
 import { checkStopped, finishStop } from './stop-remnants';
@@ -36,11 +36,13 @@ async function askLeader(ctx: ActionContext, args: LedNodesArgs, running: Runnin
   const online = new Set(view.nodes.filter((row) => row.online).map(({ alias }) => alias));
   const aliases = running.map(({ node }) => node.alias);
   // Offline nodes are named too, or the leader would take their exit for a crash and restart them.
-  return (await order(ctx, args, aliases)) ? running.filter(({ node }) => online.has(node.alias)) : [];
+  return (await sendStopRequest(ctx, args, aliases))
+    ? running.filter(({ node }) => online.has(node.alias))
+    : [];
 }
 
 /** Retries once if the leader dies partway through the request. Polling the hosts shows the outcome. */
-async function order(
+async function sendStopRequest(
   ctx: ActionContext,
   args: LedNodesArgs,
   aliases: string[],
@@ -61,7 +63,7 @@ async function order(
     await (confirmed ?? ctx.confirmStop?.());
     ctx.log(errorLine(toAppError(error)), 'err');
     const lost = isDdbError(error, 'DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE');
-    return lost && again ? order(ctx, args, aliases, false) : false;
+    return lost && again ? sendStopRequest(ctx, args, aliases, false) : false;
   }
 }
 
@@ -103,7 +105,11 @@ async function terminateAll(ctx: ActionContext, running: Running[]): Promise<voi
  * Returns the aliases of those nodes without a process that the leader could start again (datanodeRestartInterval)
  * unless it is told of the stop. A round starts its nodes itself.
  */
-async function betweenStarts(ctx: ActionContext, args: StopNodesArgs, down: NodeArgs[]): Promise<string[]> {
+async function nodesLeaderMayRestart(
+  ctx: ActionContext,
+  args: StopNodesArgs,
+  down: NodeArgs[],
+): Promise<string[]> {
   if (args.round || args.again || args.bySignal) return [];
   const withAgent = down.map(async (node) => {
     const processes = await processesOf(await hostOf(ctx, node.hostId), node);
@@ -129,23 +135,23 @@ export const stopNodesAction: Action<StopNodesArgs> = {
   preflight: stopNodesPreflight,
   describe: ({ nodes, round }) => ({
     commands: [
-      ...askedAgain(round),
+      ...describeRepeatedGate(round),
       shell`# on the leader, signed in: stopDataNode(${JSON.stringify(nodes.map(({ alias }) => alias))}); without a leader: kill -s TERM`,
       '# wait until their processes are gone',
     ],
   }),
   async check(ctx, args) {
     if ((await checkStopped(ctx, args.nodes, args.round)) === 'needed') return 'needed';
-    return (await betweenStarts(ctx, args, args.nodes)).length > 0 ? 'needed' : 'done';
+    return (await nodesLeaderMayRestart(ctx, args, args.nodes)).length > 0 ? 'needed' : 'done';
   },
-  awaitStop: (ctx, { round, again }) => stillOpen(ctx, again ? undefined : round),
+  awaitStop: (ctx, { round, again }) => repeatGate(ctx, again ? undefined : round),
   async apply(ctx, args) {
     const until = deadlineOf(ctx);
     let running = await runningOf(ctx, args.nodes);
     const down = args.nodes.filter((node) => !running.some((each) => each.node === node));
-    const waiting = await betweenStarts(ctx, args, down);
+    const waiting = await nodesLeaderMayRestart(ctx, args, down);
     if (waiting.length > 0) {
-      await order(ctx, args, waiting);
+      await sendStopRequest(ctx, args, waiting);
       running = await runningOf(ctx, args.nodes);
     }
     const asked = running.length > 0 && !args.bySignal ? await askLeader(ctx, args, running) : [];

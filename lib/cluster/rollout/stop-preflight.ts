@@ -40,7 +40,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import type { StopNodesArgs } from './args';
 import { nodesOfSteps, stepsBefore, stoppedBy } from './plan-position';
 import { runningOf } from './running';
-import { restartOutlook } from './start-preflight';
+import { nextStartFindings } from './start-preflight';
 import { timeZonePreflight } from './zone-preflight';
 
 /**
@@ -77,7 +77,7 @@ async function launcherNotes(
     ...(edited ? [unloadedEdits(node, groupOf(supervision.program))] : stopNotes(node, found, commands)),
     ...(supervision ? groupKillFindings(node, found, stoppedBy(stepsBefore(ctx))) : []),
     ...(starter ? [notHeld(node, starter)] : []),
-    ...(await restartOutlook(ctx, node, found)),
+    ...(await nextStartFindings(ctx, node, found)),
   ];
 }
 

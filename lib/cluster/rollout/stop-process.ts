@@ -14,7 +14,7 @@ import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { type StopArgs, stopStepType } from './args';
 import { requireMajority } from './keep-majority';
 import { withRoundSince } from './plan-time';
-import { askedAgain, stillOpen } from './round-steps';
+import { describeRepeatedGate, repeatGate } from './round-steps';
 import { runningOf } from './running';
 import { stopProcessPreflight } from './stop-preflight';
 import { checkStopped, finishStop } from './stop-remnants';
@@ -49,7 +49,7 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
     preflight: (ctx, { node }) => stopProcessPreflight(ctx, node),
     describe: ({ node, round, commands }) => ({
       commands: [
-        ...askedAgain(round),
+        ...describeRepeatedGate(round),
         ...(serviceOf(node) ? [] : ['# record its launcher, user, environment and limits']),
         commands
           ? shownCommand(node, commands, 'stop')
@@ -59,7 +59,7 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
     }),
     check: (ctx, { node, round }) => checkStopped(ctx, [node], round),
     async awaitStop(ctx, { round, majority }) {
-      await stillOpen(ctx, round);
+      await repeatGate(ctx, round);
       if (role === 'controller') await keepMajority(ctx, majority ?? round);
     },
     async apply(ctx, { node }) {

@@ -20,8 +20,8 @@ import * as replicas from './await-replicas';
 import { checkOperation } from './check-operation';
 import { awaitGate } from './gate';
 import { requireMajority } from './keep-majority';
-import { majorityRefusal, strangerRefusal } from './refusals';
-import { stillOpen } from './round-steps';
+import { majorityRefusal, otherClusterRefusal } from './refusals';
+import { repeatGate } from './round-steps';
 import * as running from './running';
 import { stopAgent } from './stop-process';
 import { finishStop } from './stop-remnants';
@@ -67,7 +67,9 @@ test('a controller that is cut off blocks the stop of another, and is named', ()
 });
 
 test('another cluster’s node in a controller’s place blocks the operation', () => {
-  expect(strangerRefusal(new AppError('DDB-OTHER-NODE', { en: 'other', zh: 'other' }))).toSatisfy(forbids);
+  expect(otherClusterRefusal(new AppError('DDB-OTHER-NODE', { en: 'other', zh: 'other' }))).toSatisfy(
+    forbids,
+  );
 });
 
 test('a gate does not open while the leader’s list of nodes is unreadable', async () => {
@@ -92,7 +94,7 @@ test.each([
   replying(versions, 'runsPackage', isOtherNew);
   const programs = [{ package: { version: '3.00.4' } }];
   const round = { controllers, nodes: controllers.slice(0, 1), later: controllers.slice(1), programs };
-  expect(await outcome(stillOpen(scriptedContext(), round as never))).toBe(expected);
+  expect(await outcome(repeatGate(scriptedContext(), round as never))).toBe(expected);
 });
 
 test.each([

@@ -13,7 +13,7 @@ import { AppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 import type { RoundArgs } from './args';
-import { dueOf, runningOf } from './running';
+import { nodesStillToStop, runningOf } from './running';
 
 async function remnantsOf(ctx: ActionContext, nodes: NodeArgs[], mustBeDown = true): Promise<Remnant[]> {
   const hosts = [...groupBy(nodes, ({ hostId }) => hostId)];
@@ -36,12 +36,14 @@ export async function checkStopped(
   nodes: NodeArgs[],
   round?: RoundArgs,
 ): Promise<'done' | 'needed'> {
-  if ((await dueOf(ctx, nodes, round)).length > 0) return 'needed';
+  if ((await nodesStillToStop(ctx, nodes, round)).length > 0) return 'needed';
   const restarted = round ? (await runningOf(ctx, nodes)).map(({ node }) => node) : [];
   const down = nodes.filter((node) => !restarted.includes(node));
   const left = [...(await remnantsOf(ctx, down)), ...(await pendingRestarts(ctx, down))];
   // A node may have come back during these checks.
-  return left.length > 0 || (await afresh(() => dueOf(ctx, nodes, round))).length > 0 ? 'needed' : 'done';
+  return left.length > 0 || (await afresh(() => nodesStillToStop(ctx, nodes, round))).length > 0
+    ? 'needed'
+    : 'done';
 }
 
 function notStopped({ node, unit, seen }: Remnant): AppError {

@@ -6,7 +6,7 @@ import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, type Plannable, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type { HoldArgs, RoundArgs, StopArgs, StopNodesArgs } from './args';
 import { holdServices, releaseServices } from './hold';
-import { allNodes, knownOf, STOP_MS, stageTitles, stepTitle } from './steps';
+import { allNodes, controllersArgs, STOP_MS, stageTitles, stepTitle } from './steps';
 import { stopNodesAction } from './stop-nodes';
 import { stopAgent, stopController } from './stop-process';
 
@@ -33,7 +33,7 @@ function workers(
   more: Pick<StopNodesArgs, 'round' | 'again'>,
 ): PlanStage[] {
   const own = nodes.filter(isWorker);
-  const args: StopNodesArgs = { ...knownOf(context), nodes: own, ...more };
+  const args: StopNodesArgs = { ...controllersArgs(context), nodes: own, ...more };
   return own.length > 0 ? [clusterStage(stopNodesAction, stepTitle('stop', own), args, STOP_MS, key)] : [];
 }
 
@@ -72,7 +72,7 @@ export function stopStages(
  * Returns the stage that stops any nodes that came back up after a stop. Until the controllers stop too, the leader
  * restarts nodes that it finds offline (datanodeRestartInterval, V-OPS-03).
  */
-export function stillStages(
+export function stopAgainStages(
   context: ClusterContext,
   nodes: NodeArgs[] = allNodes(context),
   round?: RoundArgs,
@@ -89,7 +89,7 @@ export function stillStages(
  * Returns the stages that stop these nodes, or the whole cluster, so that nothing starts them before
  * `releaseStage`: neither their services at boot nor the leader.
  */
-export function heldStopStages(...chosen: Parameters<typeof stillStages>): PlanStage[] {
+export function heldStopStages(...chosen: Parameters<typeof stopAgainStages>): PlanStage[] {
   const [context, nodes = allNodes(context)] = chosen;
   const title = {
     en: 'Prevent the systemd services that Deck installed from starting nodes',
@@ -99,7 +99,7 @@ export function heldStopStages(...chosen: Parameters<typeof stillStages>): PlanS
     en: 'Suspend any Deck services on',
     zh: '暂停 Deck 的系统服务',
   });
-  return [stage('hold', title, hold), ...stopStages(...chosen), ...stillStages(...chosen)];
+  return [stage('hold', title, hold), ...stopStages(...chosen), ...stopAgainStages(...chosen)];
 }
 
 /** Returns the stage that lets services start these nodes (by default all) again. */

@@ -9,7 +9,7 @@ import { diffOf, fileLocations } from '@/lib/cluster/revisions/file-locations';
 import { findingsOf } from '@/lib/cluster/revisions/findings';
 import { withOverrides } from '@/lib/cluster/revisions/overrides';
 import { readFiles } from '@/lib/cluster/revisions/read-files';
-import { keepSpecInStep, markForRestart } from '@/lib/cluster/revisions/record';
+import { markForRestart, updateSpecFromFiles } from '@/lib/cluster/revisions/record';
 import { effectOf } from '@/lib/cluster/revisions/restart-needs';
 import { lastApplied, nextNumber, type StoredRevision, storeRevision } from '@/lib/cluster/revisions/store';
 import type { AdoptReview } from '@/lib/cluster/revisions/types';
@@ -50,7 +50,7 @@ async function editedOnDisk(
 }
 
 /** Returns the stored files with the live texts, and their differences. Unreadable files keep their stored content. */
-async function present({ clusterId, keys }: Asked) {
+async function readDrift({ clusterId, keys }: Asked) {
   const [stored, view, cluster] = await Promise.all([
     lastApplied(clusterId),
     configView(clusterId, { fresh: true }),
@@ -89,14 +89,14 @@ async function present({ clusterId, keys }: Asked) {
 /** Previews an adoption without changing anything. Throws like `adoptDrift`. */
 export async function reviewAdoption(asked: Asked): Promise<AdoptReview> {
   const [{ cluster, whole, input }, context] = await Promise.all([
-    present(asked),
+    readDrift(asked),
     lintContext(asked.clusterId),
   ]);
   const { documents, ...review } = whole;
   return { ...review, findings: findingsOf(cluster.spec, documents, context), ...(input && { input }) };
 }
 
-function movedOn(): AppError {
+function driftChangedAgain(): AppError {
   return new AppError('CONFIG-DRIFT-MOVED', {
     en: 'Deck did not update its copy of the config file, because the file in the cluster changed again after you reviewed it.',
     zh: '集群中的配置文件在您预览之后又被修改，因此 Deck 未采纳该文件。',
@@ -110,10 +110,10 @@ interface Adoption extends Asked {
   shown?: { key: string; hash: string }[] | undefined;
 }
 
-type Present = Awaited<ReturnType<typeof present>>;
+type Drift = Awaited<ReturnType<typeof readDrift>>;
 
 /** Nodes whose values differ are marked for a restart, because they may not have loaded them. */
-async function record({ cluster, inEffect }: Present, note: string, actor: Actor): Promise<number> {
+async function record({ cluster, inEffect }: Drift, note: string, actor: Actor): Promise<number> {
   const { id: clusterId } = cluster;
   const { documents, diffs, restart } = inEffect;
   const aliases = restart.map(({ alias }) => alias);
@@ -121,7 +121,7 @@ async function record({ cluster, inEffect }: Present, note: string, actor: Actor
     const number = await nextNumber(tx, clusterId);
     const made = { clusterId, number, kind: 'adopt' as const, note, appliedAt: new Date() };
     await storeRevision(tx, { ...made, documents, changes: diffs, restart: aliases }, actor);
-    await keepSpecInStep(tx, clusterId, documents);
+    await updateSpecFromFiles(tx, clusterId, documents);
     await markForRestart(tx, clusterId, number, aliases);
     await writeAudit(tx, actor, {
       action: 'config.drift-adopt',
@@ -144,12 +144,12 @@ export async function adoptDrift(
   { note, shown: seen, ...asked }: Adoption,
   actor: Actor,
 ): Promise<{ revision: number; runId?: string }> {
-  const found = await present(asked);
+  const found = await readDrift(asked);
   const { whole, inEffect, input } = found;
   const sameAs = (hash: string, key: string) => seen?.some((each) => each.key === key && each.hash === hash);
   const { shown } = whole;
   if (seen && !(seen.length === shown.length && shown.every(({ key, hash }) => sameAs(hash, key))))
-    throw movedOn();
+    throw driftChangedAgain();
   if (!input) return { revision: await record(found, note, actor) };
   if (inEffect.diffs.length > 0) await record(found, note, actor);
   const runId = await begin(configure, { ...input, note }, { accepted: [] }, actor);

@@ -43,10 +43,14 @@ function save(key: GroupKey, lines: string[], session: DdbSession, signal: Abort
 }
 
 /** Whether a config file matches the change's target, its base, or neither. */
-export type Standing = 'target' | 'base' | 'other';
+export type ContentMatch = 'target' | 'base' | 'other';
 
 /** Compares a config file's current content with the change's base and target. Only entries count, not layout. */
-export function standingOf(key: GroupKey, now: string, { base, text }: GroupDocumentArgs): Standing {
+export function compareWithChange(
+  key: GroupKey,
+  now: string,
+  { base, text }: GroupDocumentArgs,
+): ContentMatch {
   if (entryChanges(key, now, text).length === 0) return 'target';
   // A stored plan may hold an empty list as an empty text.
   return now === (base || groupText(key, [])) ? 'base' : 'other';
@@ -67,14 +71,14 @@ async function reload(
     await reloadSaved(ctx, session);
   } catch (error) {
     if (!isRefusal(error)) throw error;
-    await putBack(ctx, session, { key, base }, error);
+    await restorePrevious(ctx, session, { key, base }, error);
     throw cannotTellOf(error)
       ? error
       : refusedConfig({ key, text, cause: error, ha: true, isRestored: true });
   }
 }
 
-async function putBack(
+async function restorePrevious(
   ctx: ActionContext,
   session: DdbSession,
   { key, base }: Pick<GroupDocumentArgs, 'key' | 'base'>,
@@ -90,7 +94,7 @@ async function putBack(
       },
       'err',
     );
-    throw stands(key, refusal);
+    throw rejectedContentRemains(key, refusal);
   }
 }
 
@@ -98,7 +102,7 @@ async function putBack(
  * The worst case: the Raft group still has content that its leader rejected. The step's next attempt restores the
  * old content.
  */
-function stands(key: GroupKey, cause: unknown): AppError {
+function rejectedContentRemains(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
     en: `Deck sent your change to the config file ${key}, and the leader controller reported an error. Deck then lost the connection, so it could not restore the file’s previous content.`,
     zh: `leader 拒绝了对 ${key} 的修改，随后连接中断，Deck 未能恢复该文件的原内容。`,
@@ -124,7 +128,7 @@ export async function saveDocument(
 ): Promise<void> {
   const { key, text } = document;
   const now = await loadText(key, session, ctx.signal);
-  const standing = standingOf(key, now, document);
+  const standing = compareWithChange(key, now, document);
   if (standing === 'other') throw await changed(now);
   if (standing === 'target') {
     ctx.log({

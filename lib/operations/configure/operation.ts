@@ -32,7 +32,7 @@ import { lossyLines, overriddenFindings, unresolvedMasks, unwritableFinding } fr
 import { safeOffers } from './live-offers';
 import { type DocumentChange, type FileChange, onlineStages, writeStages } from './plan';
 import { describeRevision } from './record-revision';
-import { gatherRestartFacts, type RestartFacts, restartOf } from './restart';
+import { gatherRestartFacts, type RestartFacts, restartOperationFor } from './restart';
 import { ChangeInput } from './schemas';
 import { identityRefusal } from './server-identity';
 
@@ -214,7 +214,9 @@ function validate({ facts, ...opCase }: ConfigCase): Finding[] {
     ...changes.flatMap(unresolvedMasks),
     ...overriddenFindings(review.overridden),
     ...(opCase.cluster.spec.ha ? changes.filter(({ key }) => isGroupKey(key)).flatMap(lossyLines) : []),
-    ...(rolling ? restartOf(opCase.cluster).validate({ ...opCase, input, facts: rolling.seen }) : []),
+    ...(rolling
+      ? restartOperationFor(opCase.cluster).validate({ ...opCase, input, facts: rolling.seen })
+      : []),
   ];
 }
 
@@ -231,7 +233,7 @@ function plan({ facts, ...opCase }: ConfigCase) {
   return [
     ...writeStages({ context, ha: cluster.spec.ha, revision, changes, copies, restart: marked, online, at }),
     ...onlineStages(context, input.online ? review.online : []),
-    ...(rolling ? restartOf(cluster).plan({ ...opCase, input: again, facts: rolling.seen }) : []),
+    ...(rolling ? restartOperationFor(cluster).plan({ ...opCase, input: again, facts: rolling.seen }) : []),
   ];
 }
 

@@ -5,7 +5,7 @@ import { isGroupKey } from '@/lib/cluster/revisions/documents';
 import { type FileLocation, ownedFiles } from '@/lib/cluster/revisions/file-locations';
 import type { OnlineOffer } from '@/lib/cluster/revisions/types';
 import { type ReloadArgs, reloadConfig } from '@/lib/cluster/rollout/reload-config';
-import { knownOf, nodeStep } from '@/lib/cluster/rollout/steps';
+import { controllersArgs, nodeStep } from '@/lib/cluster/rollout/steps';
 import { shownValue } from '@/lib/core/config/secret-values';
 import { sha256 } from '@/lib/core/sha256';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
@@ -51,7 +51,7 @@ const FILE_MS = 2 * MINUTE;
 export function writeStages(writing: Writing): PlanStage[] {
   const { context, ha, revision, changes, restart } = writing;
   const { clusterId } = context.owner;
-  const of = knownOf(context);
+  const of = controllersArgs(context);
   const group = changes.flatMap(({ key, ...texts }) => (ha && isGroupKey(key) ? [{ key, ...texts }] : []));
   const owned = ownedFiles(context.installations, ha);
   const files = changes

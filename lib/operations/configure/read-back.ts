@@ -9,7 +9,7 @@ import { type FileArgs, type GroupDocumentArgs, TouchedArgs } from './args';
 import { loadText, nameOf, savedBy } from './group-documents';
 import { fileText } from './verify-base';
 
-function notThere(where: string, key: string, seen: string): AppError {
+function readBackMismatch(where: string, key: string, seen: string): AppError {
   return new AppError('CONFIG-READ-BACK', {
     en: `Deck saved the config file ${key}, but the copy that it then read from ${where} has different content.`,
     zh: `${key} 已写入，但从 ${where} 读回的内容与写入的不一致。`,
@@ -27,7 +27,11 @@ async function readGroup(ctx: ActionContext, args: TouchedArgs): Promise<void> {
     for (const { key, text } of args.group as GroupDocumentArgs[]) {
       const differences = entryChanges(key, await loadText(key, session, ctx.signal), text);
       if (differences.length > 0)
-        throw notThere(nameOf(leader), key, `differs: ${differences.map(({ name }) => name).join(', ')}`);
+        throw readBackMismatch(
+          nameOf(leader),
+          key,
+          `differs: ${differences.map(({ name }) => name).join(', ')}`,
+        );
       ctx.log(savedBy(key, nameOf(leader)));
     }
   });
@@ -44,7 +48,8 @@ async function readGroup(ctx: ActionContext, args: TouchedArgs): Promise<void> {
 
 async function readFile(ctx: ActionContext, file: FileArgs): Promise<void> {
   const hash = sha256(await fileText(ctx, file));
-  if (hash !== file.textHash) throw notThere(`${file.host}:${file.path}`, file.key, `SHA-256 ${hash}`);
+  if (hash !== file.textHash)
+    throw readBackMismatch(`${file.host}:${file.path}`, file.key, `SHA-256 ${hash}`);
   ctx.log({
     en: `${file.host}:${file.path}: written and read back`,
     zh: `${file.host}:${file.path}：已写入并读回`,

@@ -27,7 +27,7 @@ function backupCommands(path: string, backup: string): string[] {
 }
 
 /** Throws CONFIG-CHANGED if the file matches neither the change's base nor its target. */
-async function standing(ctx: HostContext, args: ReplaceFileArgs): Promise<'done' | 'needed'> {
+async function checkFile(ctx: HostContext, args: ReplaceFileArgs): Promise<'done' | 'needed'> {
   const now = await readText(ctx, args.path);
   if (now === args.text) return 'done';
   if (now !== undefined && sha256(now) === args.baseHash) return 'needed';
@@ -53,11 +53,11 @@ export const replaceFile = hostAction<ReplaceFileArgs>({
     files: [{ path, content: text }],
   }),
   async check(ctx, args) {
-    return standing(ctx, args);
+    return checkFile(ctx, args);
   },
   async apply(ctx, args) {
     const { path, text, backup } = args;
-    if ((await standing(ctx, args)) === 'done') return;
+    if ((await checkFile(ctx, args)) === 'done') return;
     const options = { timeoutMs: CHECK_MS, signal: ctx.signal };
     for (const command of backupCommands(path, backup)) await ctx.conn.exec(command, options);
     const bytes = await writeConfigText(ctx, path, text);

@@ -17,11 +17,11 @@ export const restartVerbOf = ({ spec }: ResolvedCluster): 'rolling-restart' | 'r
   capabilitiesOf(spec).rolling ? 'rolling-restart' : 'restart';
 
 /** Returns the operation that restarts the nodes after a change. It has its own input. */
-export function restartOf(cluster: ResolvedCluster): ReturnType<typeof operate> {
+export function restartOperationFor(cluster: ResolvedCluster): ReturnType<typeof operate> {
   return operate(restartVerbOf(cluster));
 }
 
-async function gatherWhole(cluster: ResolvedCluster): Promise<RestartFacts | undefined> {
+async function gatherFullRestartFacts(cluster: ResolvedCluster): Promise<RestartFacts | undefined> {
   // If the host does not respond, the review reports that its file cannot be written.
   const found = await Promise.all(
     controllersOf(cluster).map((node) => processesOn(node.hostId, [node]).catch(() => undefined)),
@@ -37,7 +37,7 @@ export async function gatherRestartFacts(
   options: OperateOptions = {},
 ): Promise<RestartFacts | undefined> {
   if (aliases.length === 0) return undefined;
-  if (!capabilitiesOf(cluster.spec).rolling) return gatherWhole(cluster);
+  if (!capabilitiesOf(cluster.spec).rolling) return gatherFullRestartFacts(cluster);
   const seen = await gatherOperateFacts('rolling-restart', cluster, aliases, options);
   const up = [...seen.online, ...seen.controllersUp];
   const running = seen.leader ? aliases.filter((alias) => up.includes(alias)) : aliases;

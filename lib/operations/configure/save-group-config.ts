@@ -6,14 +6,21 @@ import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type GroupDocumentArgs, SaveGroupArgs } from './args';
 import { editConflict } from './edit-conflict';
-import { loadText, nameOf, type Standing, saveDocument, savedBy, standingOf } from './group-documents';
+import {
+  type ContentMatch,
+  compareWithChange,
+  loadText,
+  nameOf,
+  saveDocument,
+  savedBy,
+} from './group-documents';
 
 const FUNCTION = { 'cluster.cfg': 'saveClusterNodesConfigs', 'cluster.nodes': 'saveClusterNodes' } as const;
 /** Errors after which it is unknown whether the leader executed the call. */
 const UNCERTAIN = ['DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE'] as const;
 
 interface Found {
-  standing: Standing;
+  standing: ContentMatch;
   now: string;
   by: string;
 }
@@ -23,13 +30,13 @@ async function inspect(ctx: ActionContext, args: SaveGroupArgs): Promise<Found[]
     const found: Found[] = [];
     for (const document of args.documents) {
       const now = await loadText(document.key, session, ctx.signal);
-      found.push({ now, standing: standingOf(document.key, now, document), by: nameOf(leader) });
+      found.push({ now, standing: compareWithChange(document.key, now, document), by: nameOf(leader) });
     }
     return found;
   });
 }
 
-function unknown(keys: string, cause: unknown): AppError {
+function unknownOutcome(keys: string, cause: unknown): AppError {
   return new AppError('CONFIG-UNKNOWN', {
     en: `Deck lost the connection to the leader controller while saving ${keys} and has not reached any leader since then. The change may or may not have been saved.`,
     zh: `保存 ${keys} 时，Deck 与 leader 的连接中断，此后一直未能连上任何 leader，因此无法确定修改是否已保存。`,
@@ -42,7 +49,7 @@ function unknown(keys: string, cause: unknown): AppError {
 }
 
 /** Queries the current leader for the outcome of a save that got no response, and logs it. */
-async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): Promise<void> {
+async function checkLostSave(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): Promise<void> {
   const keys = args.documents.map(({ key }) => key).join(', ');
   const why = isDdbError(cause) ? cause.code : 'error';
   ctx.log(
@@ -57,7 +64,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     found = await inspect(ctx, args);
   } catch (error) {
     ctx.signal.throwIfAborted();
-    throw unknown(keys, error);
+    throw unknownOutcome(keys, error);
   }
   for (const [at, document] of args.documents.entries()) {
     const { standing, by, now } = found[at] as Found;
@@ -113,7 +120,7 @@ export const saveGroupConfig: Action<SaveGroupArgs> = {
       await saveAll(ctx, args);
     } catch (error) {
       if (!isDdbError(error, ...UNCERTAIN)) throw error;
-      await settle(ctx, args, error);
+      await checkLostSave(ctx, args, error);
       // Saved content is skipped, but a leader still has to validate it.
       await saveAll(ctx, args);
     }

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { askLeader } from '@/lib/cluster/installations/sessions/leader';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { setSources } from '@/lib/cluster/records/sources';
-import { settleMarks } from '@/lib/cluster/revisions/restart-marks';
+import { clearSatisfiedMarks } from '@/lib/cluster/revisions/restart-marks';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import type { PreflightContext } from '@/lib/runs/action';
 import { safeOffers } from './live-offers';
@@ -10,7 +10,7 @@ import { setOnlineAction } from './set-online';
 
 vi.mock('@/lib/cluster/installations/sessions/login-session', () => ({ onNode: vi.fn() }));
 vi.mock('@/lib/cluster/installations/sessions/leader', () => ({ askLeader: vi.fn() }));
-vi.mock('@/lib/cluster/revisions/restart-marks', () => ({ settleMarks: vi.fn() }));
+vi.mock('@/lib/cluster/revisions/restart-marks', () => ({ clearSatisfiedMarks: vi.fn() }));
 vi.mock('@/lib/cluster/records/layout', () => ({ controllersOf: () => [], nodesIn: () => [node] }));
 vi.mock('@/lib/cluster/records/resolve-cluster', () => ({
   resolveCluster: async () => ({ installations: [] }),
@@ -70,9 +70,9 @@ test.each([
 
 describe('a value set on a running node', () => {
   test('clears the node’s restart mark before its step ends', async () => {
-    vi.mocked(settleMarks).mockClear();
+    vi.mocked(clearSatisfiedMarks).mockClear();
     await set('maxMemSize', '16', true);
-    expect(settleMarks).toHaveBeenCalledExactlyOnceWith('c', [node]);
+    expect(clearSatisfiedMarks).toHaveBeenCalledExactlyOnceWith('c', [node]);
   });
 
   test('is sent as the type that the server expects', async () => {

@@ -89,8 +89,8 @@ export const setOnlineAction: Action<SetOnlineArgs> = {
         }
       });
       // Now, or the run's result would ask for a restart that is not needed.
-      const { settleMarks } = await import('@/lib/cluster/revisions/restart-marks');
-      await settleMarks(args.clusterId, [args.node]);
+      const { clearSatisfiedMarks } = await import('@/lib/cluster/revisions/restart-marks');
+      await clearSatisfiedMarks(args.clusterId, [args.node]);
     } catch (error) {
       if (!stored || !isDdbError(error, 'DDB-UNREACHABLE')) throw error;
       ctx.log(

@@ -7,7 +7,7 @@ import { sha256 } from '@/lib/core/sha256';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type FileArgs, TouchedArgs } from './args';
 import { editConflict } from './edit-conflict';
-import { loadText, nameOf, standingOf } from './group-documents';
+import { compareWithChange, loadText, nameOf } from './group-documents';
 
 /** Returns the text of one file; throws CONFIG-NO-FILE when it is not there. */
 export async function fileText(ctx: ActionContext, { hostId, host, path }: FileArgs): Promise<string> {
@@ -27,7 +27,7 @@ async function verifyGroup(
   await onLeaderInRun(ctx, clusterId, controllers, async (session, leader) => {
     for (const document of group) {
       const now = await loadText(document.key, session, ctx.signal);
-      if (standingOf(document.key, now, document) === 'other')
+      if (compareWithChange(document.key, now, document) === 'other')
         throw await editConflict(clusterId, document.key, nameOf(leader), now, document.text);
       ctx.log({
         en: `checked that no one else has changed ${document.key} on ${nameOf(leader)} since you reviewed your edits`,

@@ -2,7 +2,7 @@ import type { ClusterContext } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { nodeStep } from '@/lib/cluster/rollout/steps';
-import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, type Plannable, stageOf } from '@/lib/runs/steps';
@@ -60,7 +60,7 @@ export function repairStages(
   return [
     ...written('verify-base'),
     ...stopStages(context, others),
-    ...stillStages(context, others),
+    ...stopAgainStages(context, others),
     ...stageFor('copy-data', copyContainerData, copy, ofAgents),
     ...written('save-group'),
     ...stopStages(context, stopped.filter(isController)),

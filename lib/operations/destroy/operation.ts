@@ -1,7 +1,7 @@
 import 'server-only';
 import { agentsOf, controllersOf } from '@/lib/cluster/records/layout';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
-import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
@@ -28,7 +28,7 @@ function stopping({
     hosts.some(({ hostId, sites }) => hostId === at.hostId && sites.some(({ dir }) => dir === at.dir)),
   );
   const context = { ...contextOf(cluster), installations };
-  const stages = [...stopStages(context), ...stillStages(context)];
+  const stages = [...stopStages(context), ...stopAgainStages(context)];
   if (controllersOf(context).length > 0 && !was) return stages;
   // Any leader that these nodes name may be a later cluster's. The step's list of controllers cannot be empty.
   const unled = (step: PlanStep): PlanStep =>

@@ -2,13 +2,13 @@ import 'server-only';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { roundStages, settleStage } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Move } from '@/lib/cluster/storage/move';
 import type { Finding } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { configure } from '@/lib/operations/configure/operation';
-import { restartOf } from '@/lib/operations/configure/restart';
+import { restartOperationFor } from '@/lib/operations/configure/restart';
 import type { Case, Operation } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
 import { to } from '@/lib/runs/result';
@@ -35,7 +35,7 @@ function validate(it: It): Finding[] {
   const input = { clusterId: cluster.id, aliases: [facts.node.alias], startAgents: !!facts.agent };
   return [
     ...changeFindings(it, facts.change),
-    ...restartOf(cluster).validate({ ...it, input, facts: facts.restart }),
+    ...restartOperationFor(cluster).validate({ ...it, input, facts: facts.restart }),
     ...facts.findings,
     ...(facts.hasRsync ? [] : [(it.input.pauseBeforeSwitch ? noLiveCopy : noRsync)(facts.node)]),
     ...linkNotes(facts),
@@ -88,7 +88,7 @@ function plan(it: It): PlanStage[] {
   return [
     ...before,
     ...round.slice(0, start),
-    ...(agent ? stillStages(context, nodes) : []),
+    ...(agent ? stopAgainStages(context, nodes) : []),
     ...change,
     ...round.slice(start),
     settleStage(context),

@@ -80,7 +80,7 @@ test.each([
   [false, true, ['DISK-NO-LIVE-COPY']],
 ])('with rsync %s and a pause %s, a move is blocked by %j', (hasRsync, pauseBeforeSwitch, rules) => {
   vi.spyOn(changes, 'changeFindings').mockReturnValue([]);
-  vi.spyOn(restarts, 'restartOf').mockReturnValue({ validate: () => [] });
+  vi.spyOn(restarts, 'restartOperationFor').mockReturnValue({ validate: () => [] });
   const facts = { node, parameter: 'volumes', pieces: [], findings: [], hasRsync };
   const found = moveDirectory.validate(caseOf(known, { pauseBeforeSwitch }, facts)).filter(forbids);
   expect(found.map(({ rule }) => rule)).toEqual(rules);

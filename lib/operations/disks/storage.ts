@@ -9,7 +9,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type DataDirectory, type DataRecord, dataRecords } from '@/lib/cluster/records/node-data';
 import { readClaimsOnOwnHosts } from '@/lib/cluster/records/read-claims';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { goneRefusal } from '@/lib/cluster/rollout/refusals';
+import { unknownNodesRefusal } from '@/lib/cluster/rollout/refusals';
 import { directoriesOf } from '@/lib/cluster/storage/directories';
 import { asNamed, namedDirectories } from '@/lib/cluster/storage/named-directories';
 import { findingOf, isAppError } from '@/lib/core/errors';
@@ -117,7 +117,7 @@ export async function withStorage<T>(
   gather: (storage: NodeStorage) => Promise<T | Blocked>,
 ): Promise<T | Blocked> {
   const node = nodeNamed(cluster, alias);
-  if (!node) return { blockers: [goneRefusal([alias])] };
+  if (!node) return { blockers: [unknownNodesRefusal([alias])] };
   return withSources(cluster, async (sources) => gather(await storageOf(sources, node))).catch(blockedBy);
 }
 

@@ -3,7 +3,7 @@ import { installedAt } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { awaitLeader } from '@/lib/cluster/rollout/await-leader';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
-import { loneRefusal, majorityRefusal } from '@/lib/cluster/rollout/refusals';
+import { lastReplicaRefusal, majorityRefusal } from '@/lib/cluster/rollout/refusals';
 import { gate } from '@/lib/cluster/rollout/round-steps';
 import { checkStage } from '@/lib/cluster/rollout/steps';
 import { heldStopStages } from '@/lib/cluster/rollout/stop-stages';
@@ -105,7 +105,7 @@ function validate(it: It): Finding[] {
   const data = nodes.filter(({ role }) => role === 'datanode');
   const { lone } = it.facts;
   return [
-    ...(lone && replica ? [loneRefusal(data, lone)] : []),
+    ...(lone && replica ? [lastReplicaRefusal(data, lone)] : []),
     // The agent stops too, so the leader cannot restart these nodes.
     ...operateNotices(data, it.facts, false),
     ...(data.length > 0 ? copyFindings(it) : []),

@@ -11,7 +11,7 @@ import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { releasing } from '@/lib/cluster/rollout/hold';
+import { releaseCommand } from '@/lib/cluster/rollout/hold';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -100,7 +100,7 @@ type UnlockArgs = z.infer<typeof UnlockArgs>;
 
 const unlocking = (at: UnlockArgs): string[] => [
   ...(at.project ? [] : [unlockCommand(pathsOf(at).binary)]),
-  ...(at.keepsHold ? [] : [releasing(at.dir)]),
+  ...(at.keepsHold ? [] : [releaseCommand(at.dir)]),
 ];
 
 export async function unlock(ctx: HostContext, at: UnlockArgs): Promise<void> {

@@ -5,7 +5,7 @@ import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { refused } from '@/lib/cluster/rollout/refusals';
+import { blockerError } from '@/lib/cluster/rollout/refusals';
 import { quote } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { errorCases } from '@/lib/core/system-errors';
@@ -35,6 +35,6 @@ export async function requireUnlocked(clusterId: string): Promise<void> {
     const own = installations.filter(({ hostId, project }) => hostId === host.hostId && !project);
     const binaries = own.map((at) => pathsOf(at).binary);
     if (binaries.length > 0 && (await isLocked(host.hostId, binaries)))
-      throw refused(inMaintenanceRefusal(host));
+      throw blockerError(inMaintenanceRefusal(host));
   }
 }

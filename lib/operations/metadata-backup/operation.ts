@@ -4,7 +4,7 @@ import type { BackupLocationArgs } from '@/lib/cluster/backup-files/args';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { allNodes } from '@/lib/cluster/rollout/steps';
-import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { digestOf } from '@/lib/core/digest';
 import { type Finding, unasked } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
@@ -124,7 +124,7 @@ function takeStages({ id, cluster, state, input, facts }: Case<TakeRequest, Take
   const stop = mode === 'stop';
   const consistency = mode === 'running' ? 'quiet' : 'stopped';
   return [
-    ...(stop ? [...stopStages(context, nodes), ...stillStages(context, nodes)] : []),
+    ...(stop ? [...stopStages(context, nodes), ...stopAgainStages(context, nodes)] : []),
     ...backupStages(context, { ...known, id, kind, consistency, programs, note }),
     ...(stop ? startStages(context, nodes) : []),
     // Parts that were taken at different times do not fit together, so the whole backup is repeated.

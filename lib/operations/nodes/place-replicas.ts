@@ -2,7 +2,7 @@ import type { ControllersArgs } from '@/lib/cluster/installations/args';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { PlaceReplicasArgs } from '@/lib/cluster/rollout/node-change-args';
-import { knownOf } from '@/lib/cluster/rollout/steps';
+import { controllersArgs } from '@/lib/cluster/rollout/steps';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
@@ -217,7 +217,7 @@ export function replicasStage(
       .filter((node) => !emptied || (emptied.includes(node.alias) && (!zone || node.zone === zone)))
       .map(({ alias }) => alias);
     const verb = emptied ? 'moveReplicas' : 'copyReplicas';
-    const args: PlaceReplicasArgs = { ...knownOf(contextOf(cluster)), placement, from, verb };
+    const args: PlaceReplicasArgs = { ...controllersArgs(contextOf(cluster)), placement, from, verb };
     const step = clusterStep(placeReplicas, title, args, 24 * 60 * MINUTE);
     return zone ? { ...step, key: `${step.key}@${zone}`, title: { en: zone, zh: zone } } : step;
   });

@@ -11,7 +11,7 @@ import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import type * as Args from '@/lib/cluster/rollout/node-change-args';
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { knownOf } from '@/lib/cluster/rollout/steps';
+import { controllersArgs } from '@/lib/cluster/rollout/steps';
 import { heldStopStages, releaseStage, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { clusterCfgOf, keptBy } from '@/lib/operations/metadata-backup/items';
 import { backupStages } from '@/lib/operations/metadata-backup/stages';
@@ -30,7 +30,7 @@ const CONFIGURATION = ['controller.cfg', 'agent.cfg', 'cluster.nodes', 'cluster.
 /** Arguments shared by the steps before and after the switch: the controllers to query and the single controller's location. */
 function asking(context: ClusterContext, single: ResolvedInstallation) {
   const nodes = ledOf(context).filter(({ role }) => role === 'datanode');
-  return { ...knownOf(context), at: hostInstallation(single), nodes };
+  return { ...controllersArgs(context), at: hostInstallation(single), nodes };
 }
 
 /** Returns the stage that compares the cluster's contents with the recorded counts. */

@@ -4,7 +4,7 @@ import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import type { ReturnNodeArgs } from '@/lib/cluster/rollout/node-change-args';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { allNodes } from '@/lib/cluster/rollout/steps';
-import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Text } from '@/lib/core/text';
 import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
 import { disableUnit, enableUnit } from '@/lib/operations/services/units';
@@ -54,7 +54,7 @@ export function revertMoveStages(change: Change, home: StartedMove): PlanStage[]
   const nodes = allNodes(here);
   if (home.backups.length === 0) return startStages(own, nodes);
   const rest = (word: string, context: ClusterContext) =>
-    [...stopStages(context), ...stillStages(context)].map((each) => keyed(word, each));
+    [...stopStages(context), ...stopAgainStages(context)].map((each) => keyed(word, each));
   const restore = { en: 'Restore metadata and configuration', zh: '恢复元数据和配置' };
   const enable = { en: 'Re-enable services at boot', zh: '恢复系统服务的开机启动' };
   return [

@@ -10,8 +10,8 @@ import { installedAt, type NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { fileLocations } from '@/lib/cluster/revisions/file-locations';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { agentFor, allNodes, knownOf } from '@/lib/cluster/rollout/steps';
-import { heldStopStages, releaseStage, stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { agentFor, allNodes, controllersArgs } from '@/lib/cluster/rollout/steps';
+import { heldStopStages, releaseStage, stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { entriesIn } from '@/lib/core/config/edit';
 import { hasMajority } from '@/lib/core/majority';
 import { removedNodes } from '@/lib/core/topology/change-nodes';
@@ -96,7 +96,7 @@ function startFromFiles(change: Change, start: PlanStage[], lost: string[], line
   return start.toSpliced(
     start.findIndex(({ key }) => key === 'leader') + 1,
     0,
-    clusterStage(awaitGroup, title, { ...knownOf(livingAfter(change)), lost }, 2 * MINUTE),
+    clusterStage(awaitGroup, title, { ...controllersArgs(livingAfter(change)), lost }, 2 * MINUTE),
     ...(lines.length > 0 ? [keyed('group', save)] : []),
   );
 }
@@ -147,7 +147,7 @@ export function siteStages(change: Change, facts: SiteFacts): PlanStage[] {
   const throughGroup = () => [
     ...[
       ...stopStages(before),
-      ...stillStages(before),
+      ...stopAgainStages(before),
       ...backup,
       releaseStage(before),
       ...startStages(before, controllersOf(before)),
@@ -172,7 +172,7 @@ export function siteStages(change: Change, facts: SiteFacts): PlanStage[] {
   return [
     ...checkStages(change, facts),
     ...(counted.length > 0
-      ? [noteStage({ ...knownOf(before), at, nodes: counted, contentsOnly: true })]
+      ? [noteStage({ ...controllersArgs(before), at, nodes: counted, contentsOnly: true })]
       : []),
     ...(group === 'save' ? throughGroup() : [...held, ...(input.undoes && group !== 'files' ? [] : backup)]),
     ...stageOf('switch', { en: 'Update the config files', zh: '更新配置文件' }, files),
@@ -185,7 +185,7 @@ export function siteStages(change: Change, facts: SiteFacts): PlanStage[] {
     ...(counted.length > 0 || input.undoes
       ? [
           compareStage({
-            ...knownOf(then),
+            ...controllersArgs(then),
             at,
             nodes: dataHoldersOf(then),
             ...(counted.length === 0 && { of: input.undoes }),

@@ -3,7 +3,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import {
   changeMethod,
   controllersToRestart,
@@ -170,7 +170,7 @@ function asideStages(change: Change): PlanStage[] {
   const targets = [...new Set(nodeChange.add.map(({ host }) => host))];
   return [
     ...stopStages(context),
-    ...stillStages(context),
+    ...stopAgainStages(context),
     ...backupStages(context, {
       id,
       kind: 'manual',

@@ -46,7 +46,7 @@ const SIZED_BY_STEPS: string[] = [
 ] satisfies RunKind[];
 
 /** Equal for plans that take the same steps on as many nodes. */
-const shapeOf = (plan: Plan): string =>
+const stepSignature = (plan: Plan): string =>
   planSteps(plan)
     .map((step) => `${step.action} ${effectsOf(step).stops.length} ${effectsOf(step).starts.length}`)
     .sort()
@@ -60,7 +60,7 @@ function rounded(ms: number): Text {
   return minutes < 180 ? { en: `${minutes} min`, zh: `${minutes} 分钟` } : span((minutes + 59) * 60_000);
 }
 
-function wordsOf(sorted: number[], ms: number): Text {
+function describeDuration(sorted: number[], ms: number): Text {
   const { en, zh } = rounded(ms);
   const runs = sorted.length;
   if (runs === 1)
@@ -92,17 +92,17 @@ export async function expectedDuration(clusterId: string, plan: Plan): Promise<E
     orderBy: newestFirst,
     take: SEARCHED,
   });
-  const shape = shapeOf(plan);
+  const shape = stepSignature(plan);
   const sorted = earlier
     .flatMap(({ plan: stored, startedAt, endedAt }) => {
       const data = readablePlan({ plan: stored });
       const took = startedAt && endedAt ? +endedAt - +startedAt : -1;
-      return took >= 0 && data && shapeOf(data) === shape ? took : [];
+      return took >= 0 && data && stepSignature(data) === shape ? took : [];
     })
     .slice(0, COMPARED)
     .sort((a, b) => a - b);
 
   const ms = sorted[Math.floor(sorted.length / 2)];
   if (ms === undefined) return undefined;
-  return { ms, runs: sorted.length, text: wordsOf(sorted, ms) };
+  return { ms, runs: sorted.length, text: describeDuration(sorted, ms) };
 }

@@ -30,7 +30,7 @@ function concerns({ plan, stops, starts, changesNodes }: Outlook, { rule, severi
 }
 
 /** Returns the problems that the plan introduces or puts into force, except for those among `known`. Pure. */
-export function endChecks(
+export function resultingConfigFindings(
   outlook: Outlook,
   { applied, before, after }: Configurations,
   context: Partial<LintContext>,

@@ -9,9 +9,9 @@ import type { Plan } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import {
-  ends,
   OPEN_STATES,
   planOf,
+  preventsResume,
   type Reviewed,
   supersededBy,
   type Waiting,
@@ -124,11 +124,14 @@ async function startingFindings(clusterId: string, plan: Plan, endedIds: string[
 }
 
 /** Names each waiting run that this plan would end if it started now, and each request that it may end or that may undo it. */
-export async function endedWork(clusterId: string, plan: Plan): Promise<Finding[]> {
+export async function waitingWorkFindings(clusterId: string, plan: Plan): Promise<Finding[]> {
   const newer = { kind: plan.kind, lane: laneOf(plan.kind), createdAt: new Date() };
   const ended: Waiting[] = [];
   for (const waiting of await waitingRuns(clusterId))
-    if ((await ends(db(), newer, async () => plan, waiting.run)) && !(await supersededBy(waiting.run)))
+    if (
+      (await preventsResume(db(), newer, async () => plan, waiting.run)) &&
+      !(await supersededBy(waiting.run))
+    )
       ended.push(waiting);
   const endedIds = ended.flatMap(({ requests }) => requests.map(({ id }) => id));
   return [

@@ -18,14 +18,14 @@ import type { Outlook } from './outlook';
 import { writtenTexts } from './planned-config';
 
 /** These leave the config files as the revision has them. */
-const KEEPING: Unfinished['kind'][] = ['open-upgrade', 'upgrade', 'run'];
+const KEEP_CONFIG_FILES: Unfinished['kind'][] = ['open-upgrade', 'upgrade', 'run'];
 
 /** Returns whether the plan replaces the files with older ones, or Deck itself may have written what differs. */
-function isDecksOwn({ plan, pending, state }: Outlook): boolean {
+function mayBeDecksChange({ plan, pending, state }: Outlook): boolean {
   const all = planSteps(plan);
   const isResumed = pending.length < all.length;
   return (
-    state.unfinished.some(({ kind }) => !KEEPING.includes(kind)) ||
+    state.unfinished.some(({ kind }) => !KEEP_CONFIG_FILES.includes(kind)) ||
     all.map(effectsOf).some(({ rewinds, commits }) => rewinds || (isResumed && commits))
   );
 }
@@ -55,7 +55,7 @@ export async function handEditsOf(
   outlook: Outlook,
 ): Promise<HandEdit[]> {
   const { pending, state, stops } = outlook;
-  if (isDecksOwn(outlook)) return [];
+  if (mayBeDecksChange(outlook)) return [];
   const { installations, spec } = cluster;
   const staying = new Set(
     state.nodes.filter(isRunning).flatMap(({ alias }) => (stops.has(alias) ? [] : alias)),

@@ -81,12 +81,12 @@ export function whoIsInterrupted(outlook: Outlook): Interruption {
   const isNoticed = impact === 'some' || impact === 'writes';
   return {
     impact,
-    interrupts: clientsOf(outlook, away),
-    ...(isNoticed && { clients: inShort(outlook, away) }),
+    interrupts: describeClients(outlook, away),
+    ...(isNoticed && { clients: describeClientsBriefly(outlook, away) }),
   };
 }
 
-function inShort({ course, stops, state, now, worst }: Outlook, away: NodeState[]): Text {
+function describeClientsBriefly({ course, stops, state, now, worst }: Outlook, away: NodeState[]): Text {
   const keepsWriting = worst.service.writes !== 'no';
   const text = sentences(
     away.some(runsQueries) &&
@@ -108,7 +108,7 @@ function inShort({ course, stops, state, now, worst }: Outlook, away: NodeState[
     : { en: 'Writes fail briefly if the leader stops.', zh: '若 leader 停止，写入会短暂失败。' };
 }
 
-function clientsOf({ course, stops, state, now, worst }: Outlook, away: NodeState[]): Text {
+function describeClients({ course, stops, state, now, worst }: Outlook, away: NodeState[]): Text {
   const { en, zh } = some(away.filter(runsQueries).map(({ alias }) => alias));
   const inTurns = worst.down < stops.size;
   const keepsWriting = worst.service.writes !== 'no';

@@ -17,7 +17,7 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
 import { directoryLine } from './details';
-import { endChecks } from './end-checks';
+import { resultingConfigFindings } from './end-checks';
 import { handEditsOf } from './hand-edits';
 import { type Outlook, outlookOf } from './outlook';
 import { type PlannedConfig, plannedConfigOf } from './planned-config';
@@ -53,7 +53,7 @@ interface Options {
 }
 
 /** Applies a plan to a cluster's state. The `notes` neither block nor ask. Read-only. */
-export async function foresee(
+export async function predictOutcome(
   { cluster, state }: { cluster: ResolvedCluster; state: ClusterState },
   plan: Plan,
   { pending = planSteps(plan), known = [], target }: Options = {},
@@ -77,7 +77,7 @@ export async function foresee(
     summary: handEdits.length > 0 ? { ...summary, handEdits } : summary,
     notes: [
       ...(await staleAgentFindings(cluster, outlook)),
-      ...endChecks(outlook, { applied, before, after }, context, known),
+      ...resultingConfigFindings(outlook, { applied, before, after }, context, known),
     ],
   };
 }

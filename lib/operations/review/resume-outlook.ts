@@ -9,12 +9,12 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { openFindings } from '@/lib/runs/rules';
 import { agentFindings } from '@/lib/safety/keep-serving/agents';
-import { servedDowntimes, worseFindings } from '@/lib/safety/keep-serving/recheck';
+import { degradedClusterFindings, servedDowntimes } from '@/lib/safety/keep-serving/recheck';
 import { outageFindings, silentFindings, unstableFindings } from './downtime';
-import { foresee } from './predict-outcome';
+import { predictOutcome } from './predict-outcome';
 
 /** Applies the rest of a run to the present state, which may have lost nodes since the run's review. */
-export async function foreseeResume(
+export async function predictResumeOutcome(
   { clusterId, runId, plan }: { clusterId: string; runId: string; plan: Plan },
   pending: PlanStep[],
 ): Promise<{ summary?: PlanSummary; hazards: Finding[] }> {
@@ -23,12 +23,15 @@ export async function foreseeResume(
   const cluster = await resolveCluster(clusterId);
   const movesNodes = pending.map(effectsOf).some(({ stops, starts }) => stops.length + starts.length > 0);
   const state = movesNodes ? await freshState(cluster) : recorded;
-  const { outlook, summary } = await foresee({ cluster, state }, plan, { pending });
+  const { outlook, summary } = await predictOutcome({ cluster, state }, plan, { pending });
   const { changes, interrupts, impact, back } = summary;
   const isPending = ({ key }: PlanStep): boolean => pending.some((step) => step.key === key);
   const ahead = servedDowntimes(plan).filter(({ steps }) => steps.some(isPending));
   const done = planSteps(plan).filter((step) => !isPending(step));
-  const outages = [...outageFindings(cluster, outlook), ...(await worseFindings(runId, state, ahead, done))];
+  const outages = [
+    ...outageFindings(cluster, outlook),
+    ...(await degradedClusterFindings(runId, state, ahead, done)),
+  ];
   // They share their key, so one confirmation covers both.
   const covers = outages.filter(isQuestion).flatMap((each) => each.covers ?? []);
   const outage = outages.slice(0, 1).map((first) => ({ ...first, covers }));

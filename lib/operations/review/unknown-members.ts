@@ -8,7 +8,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import type { ClusterState } from '@/lib/state/types';
 
 /** Quotes a leader whose list of nodes says nothing. That is a question only before a stop, so it never blocks a start. */
-export function untoldMembers({ untold }: ClusterState, plan: Plan): Finding[] {
+export function unknownMemberFindings({ untold }: ClusterState, plan: Plan): Finding[] {
   if (!untold) return [];
   const check = 'members';
   if (planSteps(plan).some((step) => effectsOf(step).stops.length > 0))

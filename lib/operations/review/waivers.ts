@@ -10,9 +10,9 @@ import { serverVersionOf, waiversOf } from '@/lib/runs/waivers';
 
 /** A waiver is for one version, and the last report may precede an unfinished upgrade, or one without Deck. */
 export async function refreshVersion(cluster: ResolvedCluster): Promise<void> {
-  const told = await Promise.all(controllersOf(cluster).map((node) => versionOf(node).catch(() => '')));
+  const versions = await Promise.all(controllersOf(cluster).map((node) => versionOf(node).catch(() => '')));
   const known = await serverVersionOf(cluster.id);
-  if (told.some(Boolean) && !told.some((each) => sameVersion(each, known)))
+  if (versions.some(Boolean) && !versions.some((each) => sameVersion(each, known)))
     await checkCompatibility(cluster.id).catch(() => undefined);
 }
 

@@ -5,7 +5,7 @@ import type { PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 
 /** Blocks a plan that needs a host on which Deck has no login. */
-export function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): Finding[] {
+export function noLoginFindings({ installations }: ResolvedCluster, stages: PlanStage[]): Finding[] {
   const touched = planHosts({ stages });
   const hosts = installations.filter((at) => at.watchedOnly && touched.includes(at.hostId));
   return [...new Set(hosts.map(({ address }) => address))].map((host) =>

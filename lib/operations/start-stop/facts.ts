@@ -10,7 +10,7 @@ import { containerGroups } from '@/lib/safety/next-start/containers/inspect';
 import { findHolds } from './stray-holds';
 
 /** The whole cluster goes down and comes up in the safe order, without regard to quorum and replicas. */
-export const isWhole = (
+export const isWholeCluster = (
   verb: OperateVerb,
   { spec }: ResolvedCluster,
   aliases: string[] | undefined,
@@ -42,7 +42,8 @@ export async function gatherOperateFacts(
       ? await containerGroups(cluster, chosen, { clusterCfg, onlyStarts: verb === 'start' })
       : [];
     const grouped = together.length > 0 && { together };
-    if (isWhole(verb, cluster, aliases)) return { leader: null, controllersUp: [], online: [], ...grouped };
+    if (isWholeCluster(verb, cluster, aliases))
+      return { leader: null, controllersUp: [], online: [], ...grouped };
     const controllers = controllersOf(cluster);
     const facts = await operateFacts({
       clusterId: id,

@@ -1,20 +1,20 @@
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import {
+  cannotTellGateFindings,
   controllersDownFindings,
   controllersHiddenFindings,
   recoveryFindings,
-  untoldGateFindings,
 } from '@/lib/cluster/rollout/gate-findings';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
 import type { OperateFacts, OperateVerb } from '@/lib/cluster/rollout/operate-facts';
 import {
   agentRefusal,
-  goneRefusal,
+  lastReplicaRefusal,
   leaderRefusal,
-  loneRefusal,
   majorityRefusal,
   rollingRefusal,
+  unknownNodesRefusal,
 } from '@/lib/cluster/rollout/refusals';
 import { agentFor } from '@/lib/cluster/rollout/steps';
 import { type Finding, forbids } from '@/lib/core/finding';
@@ -27,13 +27,13 @@ import { quorumOf } from '@/lib/state/quorum';
 import { hostNeeded, inMaintenanceRefusal } from '@/lib/state/refusals/messages';
 import { silentNodes, withServing } from '@/lib/state/worse-case';
 import type { Case } from '../operation';
-import { loneOf, type OperateCase, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
-import { holdFindings, strayHeld } from './stray-holds';
+import { lastReplicaChunks, type OperateCase, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
+import { holdFindings, nodesWithStrayHolds } from './stray-holds';
 
 /** Names the nodes that restart although they were not chosen. */
 function neighbourFindings({ input, facts }: OperateCase): Finding[] {
-  const covers = (facts.together ?? []).flatMap(([, ...led]) =>
-    led.filter((alias) => input.aliases?.includes(alias) === false),
+  const covers = (facts.together ?? []).flatMap(([, ...workers]) =>
+    workers.filter((alias) => input.aliases?.includes(alias) === false),
   );
   if (covers.length === 0) return [];
   return [
@@ -62,30 +62,30 @@ function quorumRefusals({ verb, opCase, context, nodes }: Scope): Finding[] {
     const leaving = away.map(({ alias }) => alias);
     const left = quorumOf(opCase.state, leaving);
     // To rely on a silent controller is a hazard, which the user can accept.
-    const hoped = quorumOf(withServing(opCase.state, silentNodes(opCase.state)), leaving);
-    if (hoped.majority !== 'yes' && left.inContact.length < now.inContact.length)
+    const ifSilentServe = quorumOf(withServing(opCase.state, silentNodes(opCase.state)), leaving);
+    if (ifSilentServe.majority !== 'yes' && left.inContact.length < now.inContact.length)
       return [majorityRefusal(away, left.inContact.length, all.length, opCase.facts.cutOff)];
   }
   return [];
 }
 
 function startRefusals({ verb, opCase, context, nodes, agents }: Scope): Finding[] {
-  const led = nodes.filter(isWorker);
+  const workers = nodes.filter(isWorker);
   const { facts, input } = opCase;
   const rolling = verb === 'rolling-restart';
-  if (verb === 'stop' || (led.length === 0 && !rolling)) return [];
+  if (verb === 'stop' || (workers.length === 0 && !rolling)) return [];
   const controllers = controllersOf(context);
   const started = rolling ? [] : ofRole(nodes, 'controller').map(({ alias }) => alias);
   const later = new Set([...facts.controllersUp, ...started]);
   if (!facts.leader && !hasMajority(later.size, controllers.length)) {
     const refusal = rolling ? rollingRefusal : leaderRefusal;
-    return [facts.stranger ?? refusal(led, facts.controllersUp.length, controllers.length)];
+    return [facts.stranger ?? refusal(workers, facts.controllersUp.length, controllers.length)];
   }
   if (!facts.leader || agents.length === 0 || input.startAgents) return [];
   const down = new Set(agents.map(({ alias }) => alias));
   return [
     agentRefusal(
-      led.filter((node) => down.has(agentFor(context, node)?.alias ?? '')),
+      workers.filter((node) => down.has(agentFor(context, node)?.alias ?? '')),
       agents,
     ),
   ];
@@ -97,16 +97,16 @@ function gateFindings({ verb, opCase: { facts, state }, context, nodes }: Scope)
   const down = controllers.filter(({ alias }) => !facts.controllersUp.includes(alias));
   const isGated = nodes.some((node) => !down.some(({ alias }) => alias === node.alias));
   // This has its own blocker.
-  const isUnled = !facts.leader && !hasMajority(facts.controllersUp.length, controllers.length);
-  if (verb !== 'rolling-restart' || !isGated || isUnled) return [];
-  const untold = untoldGateFindings(facts);
-  const unanswered = untold.length > 0 ? undefined : facts.unanswered;
+  const lacksLeader = !facts.leader && !hasMajority(facts.controllersUp.length, controllers.length);
+  if (verb !== 'rolling-restart' || !isGated || lacksLeader) return [];
+  const cannotTell = cannotTellGateFindings(facts);
+  const unanswered = cannotTell.length > 0 ? undefined : facts.unanswered;
   const { inContact } = quorumOf(state);
   const areHidden = down.every(({ alias }) => inContact.includes(alias));
   const absent = areHidden
     ? controllersHiddenFindings(down)
     : controllersDownFindings(down.filter(({ alias }) => !inContact.includes(alias)));
-  return [...absent, ...untold, ...recoveryFindings(facts.chunks, unanswered)];
+  return [...absent, ...cannotTell, ...recoveryFindings(facts.chunks, unanswered)];
 }
 
 /** An operation on the whole cluster leaves out hosts in maintenance, if the other `nodes` can work without them. */
@@ -155,17 +155,17 @@ export function validate(verb: OperateVerb, opCase: OperateCase): Finding[] {
   if (ofHosts.some(forbids)) return ofHosts;
   const known = new Set(opCase.cluster.spec.nodes.map(({ alias }) => alias));
   const missing = opCase.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
-  if (missing.length > 0) return [goneRefusal(missing)];
-  const holds = holdFindings(strayHeld(opCase.state, opCase.facts, nodes), opCase.facts);
+  if (missing.length > 0) return [unknownNodesRefusal(missing)];
+  const holds = holdFindings(nodesWithStrayHolds(opCase.state, opCase.facts, nodes), opCase.facts);
   if (scope.whole) return [...ofHosts, ...holds];
   const isRepair = repairsDataNodes(scope);
-  const lone = !isRepair && loneOf(scope);
+  const lastReplicas = !isRepair && lastReplicaChunks(scope);
   const noQuorum = quorumRefusals(scope);
   const notices = operateNotices(verb === 'start' || isRepair ? [] : nodes, opCase.facts, verb === 'stop');
   const ofGates = noQuorum.length > 0 ? noQuorum : gateFindings(scope);
   return [
     ...ofGates,
-    ...(lone ? [loneRefusal(ofRole(nodes, 'datanode'), lone)] : []),
+    ...(lastReplicas ? [lastReplicaRefusal(ofRole(nodes, 'datanode'), lastReplicas)] : []),
     ...startRefusals(scope),
     ...notices.filter(({ check }) => !check || !ofGates.some((each) => each.check === check)),
     ...holds,

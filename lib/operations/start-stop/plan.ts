@@ -9,8 +9,8 @@ import { releaseStage, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { PlanStage } from '@/lib/runs/plan';
 import { skippedStages } from '@/lib/safety/skipped-hosts/skip';
-import { loneOf, ofRole, repairsDataNodes, type Scope } from './scope';
-import { strayHeld } from './stray-holds';
+import { lastReplicaChunks, ofRole, repairsDataNodes, type Scope } from './scope';
+import { nodesWithStrayHolds } from './stray-holds';
 
 export function planStart(scope: Scope): PlanStage[] {
   const { context, nodes, skipped } = scope;
@@ -71,7 +71,7 @@ function checkSafety(
 }
 
 function releaseStrayHolds({ opCase, context, nodes }: Scope): PlanStage[] {
-  const held = strayHeld(opCase.state, opCase.facts, nodes);
+  const held = nodesWithStrayHolds(opCase.state, opCase.facts, nodes);
   return held.length > 0 ? [releaseStage(context, held)] : [];
 }
 
@@ -95,7 +95,7 @@ function restartInRounds(scope: Scope): PlanStage[] {
 
 /** Either the review asks the user to accept the last replicas, or their data is unavailable already. */
 const acceptsUnavailableData = (scope: Scope): boolean =>
-  loneOf(scope) !== undefined || repairsDataNodes(scope);
+  lastReplicaChunks(scope) !== undefined || repairsDataNodes(scope);
 
 const agentsToStart = ({ opCase, agents }: Scope): NodeArgs[] => (opCase.input.startAgents ? agents : []);
 

@@ -9,7 +9,7 @@ import { holdsMetadata } from '@/lib/core/topology/roles';
 import { aliasesOn, hostsToSkip, type SkippedHost } from '@/lib/safety/skipped-hosts/skip';
 import { onlyRepairs } from '@/lib/state/worse-case';
 import type { Case } from '../operation';
-import { isWhole } from './facts';
+import { isWholeCluster } from './facts';
 
 export const Input = z.object({
   clusterId: z.string().max(64),
@@ -31,7 +31,7 @@ export interface Scope {
   nodes: NodeArgs[];
   /** Unselected agents that are down but needed to start the selected nodes. */
   agents: NodeArgs[];
-  /** As `isWhole`. */
+  /** As `isWholeCluster`. */
   whole: boolean;
   skipped: SkippedHost[];
 }
@@ -62,7 +62,8 @@ export function scopeOf(verb: OperateVerb, opCase: OperateCase): Scope {
     opCase.input.aliases && new Set([...opCase.input.aliases, ...(opCase.facts.together ?? []).flat()]);
   const { maintained = [], leftOut = [] } = opCase.facts;
   const whole =
-    isWhole(verb, opCase.cluster, opCase.input.aliases) || (verb === 'stop' && selectsSurvivors(opCase));
+    isWholeCluster(verb, opCase.cluster, opCase.input.aliases) ||
+    (verb === 'stop' && selectsSurvivors(opCase));
   const skipped = whole ? hostsToSkip(opCase.state, verb) : [];
   const away = [...leftOut, ...aliasesOn(skipped), ...(whole || !chosen ? aliasesOn(maintained) : [])];
   const nodes = allNodes(context).filter(
@@ -83,7 +84,7 @@ export function scopeOf(verb: OperateVerb, opCase: OperateCase): Scope {
 }
 
 /** Data that is unavailable during the operation. */
-export function loneOf({ verb, opCase, nodes }: Scope): OperateFacts['lone'] {
+export function lastReplicaChunks({ verb, opCase, nodes }: Scope): OperateFacts['lone'] {
   const { lone } = opCase.facts;
   return verb !== 'start' && lone && lone.count > 0 && ofRole(nodes, 'datanode').length > 0
     ? lone

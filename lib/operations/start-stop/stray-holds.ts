@@ -50,7 +50,11 @@ export async function findHolds(cluster: ResolvedCluster, chosen: string[]): Pro
 }
 
 /** Returns those of the `nodes` whose hold belongs to no maintenance and no unfinished operation. */
-export function strayHeld(state: ClusterState, { held }: OperateFacts, nodes: NodeArgs[]): NodeArgs[] {
+export function nodesWithStrayHolds(
+  state: ClusterState,
+  { held }: OperateFacts,
+  nodes: NodeArgs[],
+): NodeArgs[] {
   const owned = state.unfinished.flatMap(({ holds }) => holds);
   const isOwned = (address: string): boolean =>
     state.hosts.some((host) => host.address === address && host.maintenance) ||

@@ -13,7 +13,7 @@ import type {
   SaveRowsArgs,
 } from '@/lib/cluster/rollout/node-change-args';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { knownOf, STOP_MS } from '@/lib/cluster/rollout/steps';
+import { controllersArgs, STOP_MS } from '@/lib/cluster/rollout/steps';
 import { stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Text } from '@/lib/core/text';
 import { nodeLine } from '@/lib/core/topology/change-nodes-files';
@@ -164,7 +164,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
     return stage(key, title, [{ ...stepOn(at, lendAddresses, title, args, MINUTE), key }]);
   };
   const rows: SaveRowsArgs = {
-    ...knownOf(context),
+    ...controllersArgs(context),
     add: spec.nodes.map(nodeLine),
     remove: [...spec.nodes.map(({ alias }) => alias), ...group.gone],
     settings: { add: [], remove: [] },
@@ -218,7 +218,7 @@ export function recreateStages(context: ClusterContext, remake: Remake): PlanSta
   );
   const now = asNow(context, pairs);
   const noted: CompareContentsArgs = {
-    ...knownOf(context),
+    ...controllersArgs(context),
     at: hostInstallation(leading),
     nodes: running.filter(({ role }) => role === 'datanode'),
   };
@@ -228,7 +228,7 @@ export function recreateStages(context: ClusterContext, remake: Remake): PlanSta
     ...prepareStages({ ...context, installations: pairs.map(({ at }) => at) }, remake),
     settingsStage(pairs),
     copyStage(pairs, checkContainers, room),
-    noteStage({ ...noted, ...knownOf(now), contentsOnly: true }),
+    noteStage({ ...noted, ...controllersArgs(now), contentsOnly: true }),
     ...(running.length > 0 ? stopStages(now, running) : []),
     ...endStage(pairs, 'agent', { en: 'Stop the agents', zh: '停止代理节点' }),
     ...endStage(pairs, 'controller', { en: 'Stop the controllers', zh: '停止控制节点' }),

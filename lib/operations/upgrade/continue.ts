@@ -17,14 +17,14 @@ import type { Case, Operation } from '../operation';
 import type { InstallationFacts } from './checks/facts';
 import { type Gathered, gather } from './checks/gather';
 import { pluginChecks } from './checks/plugins';
-import { stagesOf, titleOf, upgrade, wantsName } from './operation';
+import { confirmByName, stagesOf, titleOf, upgrade } from './operation';
 import { replanFindings } from './plan-rolling';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';
-import { nothingReplaced, worksReplaced } from './replacement-status';
+import { nothingReplaced, runsNewVersion } from './replacement-status';
 import { OfUpgrade, UpgradeMethod } from './schemas';
 
-interface Rest extends Gathered {
+interface ReplanFacts extends Gathered {
   upgrade: Upgrade;
   method: UpgradeMethod;
   /** Retake the backup: the old version may have run and written since the first one. */
@@ -40,7 +40,7 @@ async function wasConfirmed(runId: string): Promise<boolean> {
 }
 
 /** Searches again for the metadata of installations whose backup is still to be taken. A rollback needs the others' paths as they were. */
-async function locatedAnew(
+async function relocateMetadata(
   cluster: ResolvedCluster,
   { settings, seen }: Gathered,
   method: UpgradeMethod,
@@ -62,7 +62,7 @@ async function gatherFacts(
   cluster: ResolvedCluster,
   input: OfUpgrade,
   context: ReviewContext,
-): Promise<Rest> {
+): Promise<ReplanFacts> {
   const { upgrade } = await getUpgrade(input, 'continue');
   const method = UpgradeMethod.parse(upgrade.method);
   const from = { version: upgrade.fromVersion, variant: upgrade.fromVariant };
@@ -71,19 +71,19 @@ async function gatherFacts(
   const isListed = async () => (await db().backup.count({ where: { id: upgrade.backupId } })) > 0;
   return {
     ...known,
-    settings: await locatedAnew(cluster, known, method),
+    settings: await relocateMetadata(cluster, known, method),
     upgrade,
     method,
     fresh: nothingReplaced(known.seen.installations, from.version),
     // Leave a healthy cluster running. Stop an unhealthy one, because only that restarts a hung node.
     // In a rolling upgrade, each gate detects completed work itself.
-    replaced: method !== 'rolling' && worksReplaced(known.seen) && (await isListed()),
+    replaced: method !== 'rolling' && runsNewVersion(known.seen) && (await isListed()),
     confirmed: method === 'rolling' && (await wasConfirmed(upgrade.runId)),
   };
 }
 
 /** An unreachable host blocks planning, because its state decides whether the backup is still valid. */
-function awayFindings(installations: InstallationFacts[]): Finding[] {
+function unreachableHostFindings(installations: InstallationFacts[]): Finding[] {
   const away = installations.filter(({ error }) => error);
   if (away.length === 0) return [];
   const names = [...new Set(away.map(({ host }) => host))];
@@ -102,7 +102,7 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
 }
 
 /** Describes what happens to the running nodes. */
-function stopFinding({ method, replaced }: Rest): Finding {
+function stopFinding({ method, replaced }: ReplanFacts): Finding {
   const note = (message: Text, why: Text) => finding.info('UPGRADE-REST', { ...message, why });
   if (method === 'rolling')
     return note(
@@ -120,7 +120,7 @@ function stopFinding({ method, replaced }: Rest): Finding {
         zh: '所有主机的程序均已替换为新版本。Deck 将启动未运行的节点并验证集群。',
       },
     );
-  return wantsName(
+  return confirmByName(
     { en: 'The whole cluster will be stopped', zh: '将停止整个集群', routine: true },
     {
       en: 'Deck stops all running nodes again before it runs the remaining upgrade steps.',
@@ -129,11 +129,11 @@ function stopFinding({ method, replaced }: Rest): Finding {
   );
 }
 
-const backupOf = ({ id, facts: { fresh, upgrade } }: Case<OfUpgrade, Rest>) =>
+const backupOf = ({ id, facts: { fresh, upgrade } }: Case<OfUpgrade, ReplanFacts>) =>
   fresh ? id : upgrade.backupId;
 
 /** Replans the remaining steps of an upgrade, skipping completed work. */
-export const continueUpgrade: Operation<OfUpgrade, Rest> = {
+export const continueUpgrade: Operation<OfUpgrade, ReplanFacts> = {
   name: 'continue-upgrade',
   ...sameRunsAs(upgrade),
   help: {
@@ -145,7 +145,7 @@ export const continueUpgrade: Operation<OfUpgrade, Rest> = {
   title: ({ cluster, facts: { method, seen } }) => titleOf(cluster, method, seen),
   gatherFacts: gatherFacts,
   validate: ({ cluster, facts }) => [
-    ...awayFindings(facts.seen.installations),
+    ...unreachableHostFindings(facts.seen.installations),
     ...(facts.method === 'rolling' ? replanFindings(cluster, facts.seen) : []),
     // Stopped nodes cannot be queried, and the user answered the questions when the upgrade began.
     ...pluginChecks(facts.plugins, facts.method === 'script-online').filter((each) => !isQuestion(each)),

@@ -13,7 +13,7 @@ import { to } from '@/lib/runs/result';
 import type { Case, Operation } from '../operation';
 import type { InstallationFacts } from './checks/facts';
 import { gatherInstallations } from './checks/gather-hosts';
-import { wantsName } from './operation';
+import { confirmByName } from './operation';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';
 import { OfUpgrade } from './schemas';
@@ -60,7 +60,7 @@ function validate({ facts: { view, hosts } }: EndCase): Finding[] {
     ];
   const held = hosts.filter(({ error }) => error);
   return [
-    wantsName(
+    confirmByName(
       {
         en: 'Deck leaves the hosts as they are now. You will no longer be able to resume or roll back this upgrade.',
         zh: '各主机保持现状。此后您将无法继续或回退本次升级。',

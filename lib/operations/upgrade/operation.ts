@@ -27,7 +27,7 @@ import type { UpgradeFacts } from './checks/facts';
 import { type Gathered, gather } from './checks/gather';
 import { gatherRolling } from './checks/gather-cluster';
 import { pluginChecks } from './checks/plugins';
-import { loneChecks, type RollingFacts, rollingRules } from './checks/rolling';
+import { lastReplicaChecks, type RollingFacts, rollingRules } from './checks/rolling';
 import { requireMethod, runtimeChecks } from './checks/runtime';
 import { type UpgradeInput, upgradeStages } from './plan';
 import { rollingStages } from './plan-rolling';
@@ -66,7 +66,7 @@ export const stagesOf = (input: UpgradeInput): PlanStage[] =>
   input.method === 'rolling' ? rollingStages(input) : upgradeStages(input);
 
 /** Builds a finding that the user accepts by typing the cluster name. */
-export const wantsName = (message: Text & Pick<Question, 'routine'>, why?: Text) =>
+export const confirmByName = (message: Text & Pick<Question, 'routine'>, why?: Text) =>
   finding.warning('UPGRADE-CONFIRM', { ...message, accept: 'word', ...(why && { why }) });
 
 async function gatherFacts(
@@ -113,7 +113,7 @@ function validate({ cluster, input: { method }, facts }: UpgradeCase): Finding[]
       ...runtime,
       ...checkRolling(seen, rolling),
       ...files,
-      wantsName(
+      confirmByName(
         rollingRules.factor(rolling).length > 0
           ? {
               en: 'While a host is being upgraded, its clients are disconnected, and writes can fail in the whole cluster.',
@@ -131,7 +131,7 @@ function validate({ cluster, input: { method }, facts }: UpgradeCase): Finding[]
     ...runtime,
     ...checkUpgrade(seen, scriptModeOf(method)),
     ...files,
-    wantsName(
+    confirmByName(
       seen.standalone
         ? { en: 'The server is unavailable during the upgrade.', zh: '升级期间该节点不可用。', routine: true }
         : {
@@ -201,7 +201,7 @@ export const upgrade: Operation<Input, Facts> = {
     },
   }),
   plan: ({ id, cluster, input: { method }, facts }) => {
-    const confirmed = facts.rolling !== undefined && loneChecks(facts.rolling).length > 0;
+    const confirmed = facts.rolling !== undefined && lastReplicaChecks(facts.rolling).length > 0;
     return stagesOf({ ...facts, cluster, method, upgradeId: id, backupId: id, confirmed });
   },
   async record(tx, opCase, { id: runId, actor }) {

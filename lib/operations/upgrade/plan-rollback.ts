@@ -3,7 +3,7 @@ import { ON_NEWER_METADATA } from '@/lib/cluster/installations/process/start-fai
 import type { ClusterContext } from '@/lib/cluster/records/layout';
 import { settleStage } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { knownOf } from '@/lib/cluster/rollout/steps';
+import { controllersArgs } from '@/lib/cluster/rollout/steps';
 import { heldStopStages, releaseStage } from '@/lib/cluster/rollout/stop-stages';
 import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
 import { locationOf, recordBackupStage, restoreStages } from '@/lib/operations/metadata-backup/stages';
@@ -12,7 +12,7 @@ import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import { checkRollback, checkWritten } from './actions/check-rollback';
 import type { CheckRollbackArgs, CheckWrittenArgs } from './args';
-import { oldProgramsStep, provenStage, recordStage } from './steps';
+import { oldProgramsStep, recordStage, verifyVersionStage } from './steps';
 
 export interface RollbackInput {
   upgradeId: string;
@@ -67,9 +67,9 @@ function verifyStages(context: ClusterContext, input: RollbackInput): PlanStage[
   return stageOf('verify-backup', { en: 'Verify the backup', zh: '校验备份' }, steps);
 }
 
-function askStages(context: ClusterContext, { ask, upgradeId }: RollbackInput): PlanStage[] {
+function checkWrittenStages(context: ClusterContext, { ask, upgradeId }: RollbackInput): PlanStage[] {
   if (!ask) return [];
-  const args: CheckWrittenArgs = { ...knownOf(context), upgradeId };
+  const args: CheckWrittenArgs = { ...controllersArgs(context), upgradeId };
   const title = { en: 'Repeat the check for new data', zh: '再次检查新数据' };
   return [clusterStage(checkWritten, title, args, MINUTE)];
 }
@@ -100,7 +100,7 @@ function restore(context: ClusterContext, input: RollbackInput): PlanStage[] {
 
 /** Returns the stages that start and verify the old version. If it gets the newer metadata, a failed start says so. */
 function startOld(context: ClusterContext, { backup, from }: RollbackInput): PlanStage[] {
-  const stages = [...startStages(context), provenStage(context, from.version)];
+  const stages = [...startStages(context), verifyVersionStage(context, from.version)];
   if (!backup?.keepMetadata) return stages;
   return stages.map((each) => ({
     ...each,
@@ -113,7 +113,7 @@ export function rollbackStages(context: ClusterContext, input: RollbackInput): P
   const first = [
     ...(input.compare ? compareStages(context, input) : []),
     ...verifyStages(context, input),
-    ...askStages(context, input),
+    ...checkWrittenStages(context, input),
   ];
   return [
     ...first,

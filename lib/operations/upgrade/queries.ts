@@ -4,7 +4,8 @@ import { noSuchCluster, resolveCluster } from '@/lib/cluster/records/resolve-clu
 import { holdServices } from '@/lib/cluster/rollout/hold';
 import { AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
-import { buildFits, compareVersions, versionName } from '@/lib/inventory/packages/name';
+import { compareVersions } from '@/lib/core/lint/version';
+import { buildFits, versionName } from '@/lib/inventory/packages/name';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma, Upgrade } from '@/lib/platform/db/generated/client';
 import type { StoredState } from '@/lib/platform/db/upgrade-states';
@@ -17,7 +18,7 @@ import { replacePrograms } from './actions/replace-programs';
 import { hostStates } from './host-states';
 import { type KnownCluster, recommendMethod } from './recommend';
 import type { OfUpgrade, UpgradeMethod } from './schemas';
-import { isOpen, needsNewPlan, notNow, offersOf, STARTED, upgradeState } from './state';
+import { isOpen, needsNewPlan, offersOf, START_STAGE_KEY, unavailableOffer, upgradeState } from './state';
 import type { PackageChoice, UpgradePage, UpgradeView } from './view';
 
 const newVersionOf = ({ toVersion: version, toVariant: variant }: Upgrade) =>
@@ -106,15 +107,15 @@ async function viewOf(upgrade: Upgrade): Promise<UpgradeView> {
   };
 }
 
-/** Returns an upgrade with its current state. Throws NOT-FOUND, or `notNow` if the action is unavailable. */
+/** Returns an upgrade with its current state. Throws NOT-FOUND, or `unavailableOffer` if the action is unavailable. */
 export async function getUpgrade(
   { clusterId, upgradeId }: OfUpgrade,
-  offer?: Parameters<typeof notNow>[0],
+  offer?: Parameters<typeof unavailableOffer>[0],
 ): Promise<{ upgrade: Upgrade; view: UpgradeView }> {
   const upgrade = await db().upgrade.findFirst({ where: { id: upgradeId, clusterId } });
   if (!upgrade) throw new AppError('NOT-FOUND', { en: 'There is no such upgrade.', zh: '升级记录不存在。' });
   const view = await viewOf(upgrade);
-  if (offer && !view.offers.includes(offer)) throw notNow(offer, view.state);
+  if (offer && !view.offers.includes(offer)) throw unavailableOffer(offer, view.state);
   return { upgrade, view };
 }
 
@@ -142,7 +143,7 @@ export async function requireNoneOpen(clusterId: string, tx: Pick<Tx, 'upgrade'>
 async function failureOf(upgrade: Upgrade | undefined): Promise<RunView['error']> {
   const run = upgrade && (await runsOf(upgrade)).run;
   const wasStarted = run?.stages.some(
-    ({ key, steps }) => STARTED.test(key) && steps.some(({ attempt }) => attempt > 0),
+    ({ key, steps }) => START_STAGE_KEY.test(key) && steps.some(({ attempt }) => attempt > 0),
   );
   return wasStarted ? run?.error : undefined;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { InstallationFacts } from './checks/facts';
-import { nothingReplaced, worksReplaced } from './replacement-status';
+import { nothingReplaced, runsNewVersion } from './replacement-status';
 
 const at = (change: Partial<InstallationFacts> = {}): InstallationFacts => ({
   host: 'h1',
@@ -34,7 +34,7 @@ const replaced = (change: Partial<InstallationFacts> = {}) =>
 const to = { version: '2.00.12.1', variant: '', arch: 'x86_64' };
 const node = (version?: string) => ({ alias: 'dn1', online: true, ...(version && { version }) });
 
-test.each<[string, Partial<Parameters<typeof worksReplaced>[0]>, boolean]>([
+test.each<[string, Partial<Parameters<typeof runsNewVersion>[0]>, boolean]>([
   ['all of it', {}, true],
   ['a node that does not answer is started', { nodes: [node('2.00.12.1'), node()] }, true],
   ['nobody leads', { leader: null }, false],
@@ -50,6 +50,6 @@ test.each<[string, Partial<Parameters<typeof worksReplaced>[0]>, boolean]>([
   'a cluster needs no further stop only if it is working with the new binaries on every host: %s',
   (_, change, works) => {
     const facts = { installations: [replaced(), replaced()], nodes: [node('2.00.12.1')], leader: 'c1', to };
-    expect(worksReplaced({ ...facts, ...change })).toBe(works);
+    expect(runsNewVersion({ ...facts, ...change })).toBe(works);
   },
 );

@@ -9,7 +9,7 @@ export function nothingReplaced(installations: InstallationFacts[], version: str
 }
 
 /** True if the cluster has a leader, every installation has the verified new binaries, and no node reports another version. */
-export function worksReplaced({
+export function runsNewVersion({
   installations,
   nodes,
   leader,

@@ -38,7 +38,7 @@ import { getUpgrade, hasStartedAction, stagesOf } from './queries';
 import { changeUpgrade, describeUpgrade } from './record';
 import { dataLossOf, type Evidence, messages, stopWriters } from './rollback-evidence';
 import { OfUpgrade } from './schemas';
-import { dataStopOf, STARTED, wasAskedAndStopped } from './state';
+import { dataStopStageKey, START_STAGE_KEY, wasCheckedAndStopped } from './state';
 
 const Input = OfUpgrade.extend({
   /** Rolling upgrades only: keep the current metadata. Defaults to true. */
@@ -66,7 +66,7 @@ async function wasStarted(upgrade: Upgrade): Promise<boolean> {
     return true;
   const { stages } = await getRunView(runId);
   return stages
-    .filter(({ key }) => STARTED.test(key))
+    .filter(({ key }) => START_STAGE_KEY.test(key))
     .some(({ steps }) => steps.some(({ attempt }) => attempt > 0));
 }
 
@@ -82,7 +82,7 @@ async function evidenceOf(
   const now = before ? await onLeaderOf(cluster, ASK_MS, readDataState).catch(() => undefined) : undefined;
   if (!before || !now) {
     // A standalone server may have been started outside Deck since.
-    const stayedDown = !isStandalone(cluster.spec) && wasAskedAndStopped(await stagesOf(upgrade));
+    const stayedDown = !isStandalone(cluster.spec) && wasCheckedAndStopped(await stagesOf(upgrade));
     return { evidence: stayedDown ? 'asked' : 'unknown', written: [] };
   }
   const written = newDataSince(before, now);
@@ -94,10 +94,10 @@ async function oldImage({ containerized }: ResolvedCluster, { fromPackageId: id 
   return found?.image ? { image: plannedPackage(found) } : {};
 }
 
-async function awayFor({ runId }: Upgrade): Promise<Pick<Facts, 'awayMs'>> {
+async function upgradeDowntime({ runId }: Upgrade): Promise<Pick<Facts, 'awayMs'>> {
   const { stages } = await getRunView(runId);
   const steps = (key: string) => stages.find((stage) => stage.key === key)?.steps ?? [];
-  const from = steps(dataStopOf(stages))[0]?.startedAt;
+  const from = steps(dataStopStageKey(stages))[0]?.startedAt;
   const to = steps('nodes-ready').at(-1)?.endedAt;
   return from && to ? { awayMs: Date.parse(to) - Date.parse(from) } : {};
 }
@@ -112,7 +112,7 @@ async function gatherFacts(cluster: ResolvedCluster, input: Input): Promise<Fact
     ...known,
     works,
     ...(await oldImage(cluster, known.upgrade)),
-    ...(await awayFor(known.upgrade)),
+    ...(await upgradeDowntime(known.upgrade)),
   };
 }
 
@@ -142,7 +142,7 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
   return { upgrade, backup, ...(await evidenceOf(upgrade, cluster)) };
 }
 
-const mixes = finding.warning('UPGRADE-CONFIRM', {
+const mixedMetadataWarning = finding.warning('UPGRADE-CONFIRM', {
   en: 'After this rollback, the metadata will be inconsistent across hosts, because each host’s metadata will date from a different time',
   zh: '回退后，各主机的元数据将来自不同的时间点，彼此不一致',
   accept: 'word',
@@ -161,12 +161,12 @@ const alreadyDown = {
   },
 };
 
-function timeAway({ state, facts: { awayMs } }: RollbackCase): Finding {
-  const told = awayMs && formatDuration(awayMs);
-  const message = told
+function downtimeFinding({ state, facts: { awayMs } }: RollbackCase): Finding {
+  const duration = awayMs && formatDuration(awayMs);
+  const message = duration
     ? {
-        en: `The cluster is unavailable during the rollback. Expect about as much downtime as the upgrade caused: ${told}.`,
-        zh: `回退期间集群不可用。预计停机时间与升级时相近，约 ${told}。`,
+        en: `The cluster is unavailable during the rollback. Expect about as much downtime as the upgrade caused: ${duration}.`,
+        zh: `回退期间集群不可用。预计停机时间与升级时相近，约 ${duration}。`,
       }
     : {
         en: 'The cluster is unavailable while it is stopped, restored and restarted. This usually takes minutes.',
@@ -195,10 +195,10 @@ function workFindings({
 function validate(opCase: RollbackCase): Finding[] {
   const { backup, evidence } = opCase.facts;
   const note = messages[evidence];
-  const away = backup ? [timeAway(opCase)] : [];
+  const away = backup ? [downtimeFinding(opCase)] : [];
   return [
     ...(note ? [finding.info('ROLLBACK-NEW-DATA', note)] : []),
-    ...(backup?.byHost && !backup.keepMetadata ? [mixes] : []),
+    ...(backup?.byHost && !backup.keepMetadata ? [mixedMetadataWarning] : []),
     ...workFindings(opCase),
     ...away,
   ];

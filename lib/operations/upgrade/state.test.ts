@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { overStates } from '@/lib/platform/db/upgrade-states';
 import type { StageView, StepStatus } from '@/lib/runs/view';
 import { hostStates } from './host-states';
-import { isOpen, offersOf, upgradeState, wasAskedAndStopped } from './state';
+import { isOpen, offersOf, upgradeState, wasCheckedAndStopped } from './state';
 
 describe('the state of an upgrade', () => {
   test('is failed when its run has finished without recording a later state', () => {
@@ -32,12 +32,12 @@ describe('the state of an upgrade', () => {
     const upgrade = ['stop-nodes', 'nodes'].map((key) => stage(key));
     const asked = [stage('check-written'), stage('stop-nodes')];
     const again = [stage('stop-nodes'), stage('stop-agents', 'failed'), stage('nodes', 'pending')];
-    expect(wasAskedAndStopped([upgrade])).toBe(false);
-    expect(wasAskedAndStopped([upgrade, [...asked, stage('stop-agents', 'failed')], again])).toBe(true);
-    expect(wasAskedAndStopped([upgrade, [stage('check-written'), stage('stop-nodes', 'failed')]])).toBe(
+    expect(wasCheckedAndStopped([upgrade])).toBe(false);
+    expect(wasCheckedAndStopped([upgrade, [...asked, stage('stop-agents', 'failed')], again])).toBe(true);
+    expect(wasCheckedAndStopped([upgrade, [stage('check-written'), stage('stop-nodes', 'failed')]])).toBe(
       false,
     );
-    expect(wasAskedAndStopped([upgrade, asked, [stage('nodes', 'failed')]])).toBe(false);
+    expect(wasCheckedAndStopped([upgrade, asked, [stage('nodes', 'failed')]])).toBe(false);
   });
 
   test('offers a next action after a failure or while awaiting verification, and none once finalised', () => {

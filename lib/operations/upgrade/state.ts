@@ -65,29 +65,29 @@ const refused = {
 } as const satisfies Partial<Record<Offer, readonly string[]>>;
 
 /** Returns the error for an action that is unavailable in the upgrade's current state. */
-export function notNow(offer: keyof typeof refused, seen: string): AppError {
+export function unavailableOffer(offer: keyof typeof refused, seen: string): AppError {
   const [code, en, zh] = refused[offer];
   return new AppError(code, { en, zh, seen });
 }
 
 /** Keys of the stages that start processes of the new version. */
-export const STARTED = /^(controllers|agents|nodes|start@.+)$/;
+export const START_STAGE_KEY = /^(controllers|agents|nodes|start@.+)$/;
 
 /** Returns the key of the stage that stops the nodes with data. A standalone server stops in the controllers' stage. */
-export const dataStopOf = (stages: StageView[]): string =>
+export const dataStopStageKey = (stages: StageView[]): string =>
   stages.some(({ key }) => key === 'stop-nodes') ? 'stop-nodes' : 'stop-controllers';
 
 /**
  * Returns whether an earlier rollback checked for new data and stopped all data nodes, and nothing has started
  * since. They then cannot have written data, although merely starting changes their files.
  */
-export function wasAskedAndStopped(runs: StageView[][]): boolean {
+export function wasCheckedAndStopped(runs: StageView[][]): boolean {
   const stages = runs.flat();
   const done = (key: string) =>
     stages.findLastIndex((stage) => stage.key === key && stage.steps.every(({ status }) => isDone(status)));
   const started = stages.findLastIndex(
-    ({ key, steps }) => STARTED.test(key) && steps.some(({ attempt }) => attempt > 0),
+    ({ key, steps }) => START_STAGE_KEY.test(key) && steps.some(({ attempt }) => attempt > 0),
   );
   const asked = done('check-written');
-  return asked > started && done(dataStopOf(stages)) > asked;
+  return asked > started && done(dataStopStageKey(stages)) > asked;
 }

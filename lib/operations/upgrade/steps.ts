@@ -9,7 +9,7 @@ import {
 } from '@/lib/cluster/records/layout';
 import { installedAt } from '@/lib/cluster/records/node';
 import { settleStage } from '@/lib/cluster/rollout/rounds';
-import { knownOf } from '@/lib/cluster/rollout/steps';
+import { controllersArgs } from '@/lib/cluster/rollout/steps';
 import type { Text } from '@/lib/core/text';
 import { saveEdits } from '@/lib/operations/custom-files/keep-edits';
 import { type DeployContext, type HostGroup, zipOf } from '@/lib/operations/deploy/deploy-steps';
@@ -107,9 +107,9 @@ export function oldProgramsStep(
 }
 
 /** Verifies the versions, executables and nodes of the whole cluster. */
-export function provenStage(context: ClusterContext, version: string): PlanStage {
+export function verifyVersionStage(context: ClusterContext, version: string): PlanStage {
   const args: VerifyUpgradeArgs = {
-    ...knownOf(context),
+    ...controllersArgs(context),
     nodes: [...agentsOf(context), ...ledOf(context)],
     version,
     installations: context.installations.map(hostInstallation),
@@ -140,7 +140,7 @@ export function probeStages(context: ClusterContext, upgradeId: string): PlanSta
 
 function noteStage(context: UpgradeContext, when: NoteDataArgs['when']): PlanStage {
   const args: NoteDataArgs = {
-    ...knownOf(context),
+    ...controllersArgs(context),
     upgradeId: context.upgradeId,
     when,
     optional: when === 'before',
@@ -175,7 +175,7 @@ export function verifyStages(
 ): [PlanStage[], PlanStage[], PlanStage[]] {
   return [
     [noteStage(context, 'before')],
-    [provenStage(context, version), settleStage(context), ...probeStages(context, context.upgradeId)],
+    [verifyVersionStage(context, version), settleStage(context), ...probeStages(context, context.upgradeId)],
     [
       noteStage(context, 'after'),
       ...readerStages(context.owner.clusterId, context, 'upgrade'),

@@ -5,7 +5,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { confirmRestarts } from '@/lib/cluster/revisions/restart-marks';
 import { keepScan } from '@/lib/cluster/rollout/last-scan';
-import { scansFor } from '@/lib/cluster/rollout/round-steps';
+import { nodesScannedFor } from '@/lib/cluster/rollout/round-steps';
 import { withWaivers } from '@/lib/core/cannot-tell-findings';
 import { type Finding, isQuestion } from '@/lib/core/finding';
 import { counted, type Text } from '@/lib/core/text';
@@ -50,7 +50,7 @@ async function countWithin(
 
 /** Lets the check of this gate or recovery wait use the leader's scan. */
 function sharedWith(ctx: ActionContext, step: PlanStep | undefined): CensusScope['next'] {
-  const leaving = scansFor(step);
+  const leaving = nodesScannedFor(step);
   return leaving && { leaving, offer: (scan) => keepScan(ctx, leaving, scan) };
 }
 

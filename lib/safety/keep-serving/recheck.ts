@@ -37,12 +37,17 @@ const servingIn = ({ nodes }: ClusterState): string[] =>
   nodes.flatMap(({ alias, inContact }) => (inContact === 'yes' ? alias : []));
 
 /** Stores which nodes served when a new run was confirmed. */
-export async function noteReviewed(tx: Tx, runId: string, plan: Plan, state: ClusterState): Promise<void> {
+export async function recordServingNodes(
+  tx: Tx,
+  runId: string,
+  plan: Plan,
+  state: ClusterState,
+): Promise<void> {
   if (servedDowntimes(plan).length === 0) return;
   await tx.runObservation.create({ data: { runId, name: REVIEWED, value: servingIn(state) } });
 }
 
-function worseFinding(covers: string[]): Finding {
+function degradedClusterFinding(covers: string[]): Finding {
   return finding.warning('OPERATE-OUTAGE', {
     en: `The cluster is in a worse state than at the review, because Deck does not see ${covers.join(', ')} in service. Reads or writes can fail if this run stops more nodes.`,
     zh: `集群状态比确认操作时更差：Deck 无法确认 ${covers.join('、')} 仍在提供服务。若此任务继续停止节点，读写可能失败。`,
@@ -56,7 +61,7 @@ function worseFinding(covers: string[]): Finding {
 }
 
 /** Returns the hazard of these downtimes in the present state, unless the user has accepted it. */
-export async function worseFindings(
+export async function degradedClusterFindings(
   runId: string,
   state: ClusterState,
   downtimes: Downtime[],
@@ -75,11 +80,11 @@ export async function worseFindings(
     // Their own round brings them back.
     expected = expected.filter((alias) => !leaving.includes(alias));
   }
-  return openFindings(runId, missing.size > 0 ? [worseFinding([...missing])] : []);
+  return openFindings(runId, missing.size > 0 ? [degradedClusterFinding([...missing])] : []);
 }
 
 /** Observes the cluster afresh. Throws OPERATE-OUTAGE or OPERATE-AGENT-DOWN if the stop relies on nodes that no longer serve. */
-export async function lookAgain(
+export async function recheckBeforeStop(
   ctx: ActionContext,
   plan: Plan,
   downtime: Downtime,
@@ -95,7 +100,7 @@ export async function lookAgain(
     if (!(await observation(ctx.runId, REVIEWED)))
       await saveObservation(ctx.runId, REVIEWED, servingIn(state));
     open = [
-      ...(await worseFindings(ctx.runId, state, [downtime], done)),
+      ...(await degradedClusterFindings(ctx.runId, state, [downtime], done)),
       ...agentFindings(cluster, state, [downtime], pending),
     ];
     const missing = open.filter(isQuestion).flatMap(({ covers = [] }) => covers);

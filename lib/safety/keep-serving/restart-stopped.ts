@@ -103,7 +103,7 @@ const failedNote = (nodes: NodeArgs[]): Text => ({
 });
 
 /** A process that has closed its port may no longer be recognised as its node, so its id is checked too. */
-async function exitedOf(ctx: ActionContext, nodes: NodeArgs[], stopped: Stopped): Promise<NodeArgs[]> {
+async function exitedNodes(ctx: ActionContext, nodes: NodeArgs[], stopped: Stopped): Promise<NodeArgs[]> {
   const running = (await runningOf(ctx, nodes)).map(({ node }) => node);
   const exited: NodeArgs[] = [];
   for (const node of nodes.filter((each) => !running.includes(each)))
@@ -112,7 +112,7 @@ async function exitedOf(ctx: ActionContext, nodes: NodeArgs[], stopped: Stopped)
 }
 
 /** Returns the nodes that must stay down. */
-async function keptOf(
+async function nodesToKeepDown(
   sources: Sources,
   round: OpenRound,
   exited: NodeArgs[],
@@ -130,15 +130,15 @@ async function keptOf(
 }
 
 /** Returns what has become of the stopped nodes, if there were any. */
-export async function bringBack(ctx: HookContext, plan: Plan): Promise<Text | undefined> {
+export async function restartStoppedNodes(ctx: HookContext, plan: Plan): Promise<Text | undefined> {
   const round = await openRound(ctx.runId, plan);
   if (!round) return undefined;
   const stopped = (await observation<Stopped>(ctx.runId, nameOf(round.gate))) ?? {};
   let down = round.starts.flatMap((step) => nodesThat(step, 'starts')).filter(({ alias }) => stopped[alias]);
   try {
-    down = await exitedOf(ctx, down, stopped);
+    down = await exitedNodes(ctx, down, stopped);
     const { sources } = await sceneOf(ctx, plan);
-    const kept = await keptOf(sources, round, down, stopped);
+    const kept = await nodesToKeepDown(sources, round, down, stopped);
     const due = down.filter((node) => !kept.includes(node));
     // Services that stay on hold would not restart the nodes after a crash.
     const onlyHeld = down.length === 0 && round.releases.length > 0 && round.taken.every(precedesChange);

@@ -4,8 +4,8 @@ import type { PlanStep } from '@/lib/runs/plan';
 import 'server-only';
 import { effectsOf } from '@/lib/runs/registry';
 import type { SafetyRule } from '@/lib/runs/rules';
-import { lookAgain, servedDowntimes } from './recheck';
-import { bringBack, noteStopping } from './restart-stopped';
+import { recheckBeforeStop, servedDowntimes } from './recheck';
+import { noteStopping, restartStoppedNodes } from './restart-stopped';
 
 const STILL_SERVE: Text = {
   en: 'The nodes that this stop relies on still serve.',
@@ -26,14 +26,14 @@ export const keepServingRule: SafetyRule = {
         const run = async (ctx: ActionContext, done: PlanStep[]): Promise<void> => {
           // Outside a round, nothing would bring back the nodes that have already stopped.
           if (!gate && steps.some((each) => done.includes(each) && effectsOf(each).stops.length > 0)) return;
-          await lookAgain(ctx, plan, downtime, done);
+          await recheckBeforeStop(ctx, plan, downtime, done);
           if (gate) await noteStopping(ctx, gate);
         };
         // So there it is listed only for the first stop.
         const isFirst = step === steps.find((each) => effectsOf(each).stops.length > 0);
         return [{ title: gate || isFirst ? STILL_SERVE : null, run }];
       },
-      afterFailure: (ctx) => bringBack(ctx, plan),
+      afterFailure: (ctx) => restartStoppedNodes(ctx, plan),
     };
   },
 };

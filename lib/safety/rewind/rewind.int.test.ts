@@ -7,7 +7,7 @@ import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import { recordedState } from '@/lib/cluster/state/recorded';
 import type { Finding } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { restartOf } from '@/lib/operations/configure/restart';
+import { restartOperationFor } from '@/lib/operations/configure/restart';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { restore } from '@/lib/operations/metadata-backup/restore';
@@ -194,7 +194,7 @@ test('a restore starts a controller that last reached its metadata under another
     0,
     `ln -s data ${work}/link; cp -p ${config} ${config}.kept; echo dfsMetaDir=${work}/link >>${config}`,
   );
-  const restart = restartOf(await resolveCluster(clusterId));
+  const restart = restartOperationFor(await resolveCluster(clusterId));
   await succeeds(beginAccepting(restart, { clusterId, aliases: ['controller1'] }, admin));
   await onHost(0, `cat ${config}.kept >${config}; rm ${config}.kept`);
   await succeeds(beginAccepting(restore, restore.input.parse({ clusterId, id, what: ['metadata'] }), admin));

@@ -88,7 +88,7 @@ async function savedFindings(
 }
 
 /** Returns why the nodes that a plan starts from a stop, or leaves running with new settings, may not start. */
-export async function laterFindings(
+export async function laterStartFindings(
   cluster: ResolvedCluster,
   state: ClusterState,
   plan: Plan,

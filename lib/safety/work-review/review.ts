@@ -13,7 +13,7 @@ import type { Finding } from '@/lib/core/finding';
 import type { Plan } from '@/lib/runs/plan';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { directoryFindings } from './directory-findings';
-import { type Differences, laterFindings, mayPreload, plannedConfig } from './later-starts';
+import { type Differences, laterStartFindings, mayPreload, plannedConfig } from './later-starts';
 import { readStartScripts } from './read-scripts';
 import { scriptedBy, withScript } from './scripted';
 import { handLoaded, startFindings } from './start-findings';
@@ -62,7 +62,7 @@ export async function reviewWork(
 ): Promise<Finding[]> {
   const downtimes = downtimesOf(plan);
   const stopping = new Set(downtimes.flatMap(({ nodes }) => nodes.map(({ alias }) => alias)));
-  const later = await laterFindings(cluster, context.state, plan, { ...differences, stopping });
+  const later = await laterStartFindings(cluster, context.state, plan, { ...differences, stopping });
   if (stopping.size === 0) return later;
   const nodes = cluster.installations.flatMap(nodesIn);
   const works = await readBeforeStop(

@@ -2,7 +2,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { dataHoldersOf, nodesIn } from '@/lib/cluster/records/layout';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { knownOf, nodeStep } from '@/lib/cluster/rollout/steps';
+import { controllersArgs, nodeStep } from '@/lib/cluster/rollout/steps';
 import { heldStopStages, releaseStage, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { holdsMetadata, isLaunched } from '@/lib/core/topology/roles';
 import { userOf, userStages } from '@/lib/operations/deploy/options/stages';
@@ -140,7 +140,7 @@ function firstStart({ at }: RecoveryCase, { after, copy }: Recovery): PlanStage[
   const account = clusterStage(
     regainAccount,
     title,
-    { ...knownOf(context), hasAccounts: copy !== undefined },
+    { ...controllersArgs(context), hasAccounts: copy !== undefined },
     2 * MINUTE,
   );
   return stages.toSpliced(
@@ -164,7 +164,9 @@ function chunkStages({ at }: RecoveryCase, recovery: Recovery, attach: PlanStage
     ...(rebuilds && { collected: storageOf(after) }),
   };
   return [
-    ...(rebuilds ? [clusterStage(collectChunks, collect, knownOf(context), 20 * MINUTE), ...again] : []),
+    ...(rebuilds
+      ? [clusterStage(collectChunks, collect, controllersArgs(context), 20 * MINUTE), ...again]
+      : []),
     ...refillStages(after, emptyNodes(recovery)),
     ...attach,
     clusterStage(

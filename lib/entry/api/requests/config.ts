@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { listRevisions } from '@/lib/cluster/revisions/history';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
-import { settleRevisions } from '@/lib/cluster/revisions/store';
+import { failUnappliedRevisions } from '@/lib/cluster/revisions/store';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Subject } from '@/lib/core/subjects';
 import { RevisionInput } from '@/lib/operations/configure/schemas';
@@ -92,7 +92,7 @@ const Drift = z.object({
 });
 
 async function revisionPage({ clusterId, ...paging }: Paging & { clusterId: string }) {
-  await settleRevisions(clusterId);
+  await failUnappliedRevisions(clusterId);
   const rows = await db().configRevision.findMany({
     where: { clusterId, number: { lt: numberCursor(paging) } },
     omit: { documents: true, changes: true },

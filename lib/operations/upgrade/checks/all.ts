@@ -45,6 +45,6 @@ export function checkRolling(named: UpgradeFacts, rolling: RollingFacts): Findin
     ...rollingChecks(facts, rolling),
     ...checkUpgrade({ ...rest, nodes }, undefined, { isRolling: true }),
   ];
-  const untold = all.flatMap(({ rule, check }) => (rule === 'CANNOT-TELL' ? check : []));
-  return all.filter(({ rule, check }) => rule === 'CANNOT-TELL' || !untold.includes(check));
+  const undecided = all.flatMap(({ rule, check }) => (rule === 'CANNOT-TELL' ? check : []));
+  return all.filter(({ rule, check }) => rule === 'CANNOT-TELL' || !undecided.includes(check));
 }

@@ -1,4 +1,4 @@
-import { untoldOf } from '@/lib/cluster/rollout/failed-queries';
+import { checksThatCannotTell } from '@/lib/cluster/rollout/failed-queries';
 import { GATE_CHECKS } from '@/lib/cluster/rollout/gate-findings';
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
@@ -60,7 +60,9 @@ function uncheckedChunks(facts: UpgradeFacts): Finding[] {
     ask('UPGRADE-ASK-CHUNKS', 'No chunks are being recovered.', '没有正在恢复的 chunk。'),
   ];
   if (!facts.chunks) return facts.leader ? unknown : [];
-  return untoldOf(facts, GATE_CHECKS).flatMap((reason) => unknown.map((each) => inDoubt(each, reason)));
+  return checksThatCannotTell(facts, GATE_CHECKS).flatMap((reason) =>
+    unknown.map((each) => inDoubt(each, reason)),
+  );
 }
 
 function chunks({ chunks: seen, leader }: UpgradeFacts): Finding[] {

@@ -35,9 +35,10 @@ function doubtOnHost(
 }
 
 async function doubtOn(clusterId: string, node: NodeArgs, onHost: Doubt, version: string): Promise<Doubt> {
-  const told = await askVersion(node).catch(() => undefined);
-  if (told && !told.untold) {
-    if (!(await runsPackage(clusterId, version, told.number))) return { kind: 'running', seen: told.number };
+  const reported = await askVersion(node).catch(() => undefined);
+  if (reported && !reported.untold) {
+    if (!(await runsPackage(clusterId, version, reported.number)))
+      return { kind: 'running', seen: reported.number };
     return onHost?.kind === 'installed' ? onHost : undefined;
   }
   if (onHost) return onHost;

@@ -1,4 +1,4 @@
-import { untoldGateFindings } from '@/lib/cluster/rollout/gate-findings';
+import { cannotTellGateFindings } from '@/lib/cluster/rollout/gate-findings';
 import type { Finding } from '@/lib/core/finding';
 import { hasMajority } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
@@ -25,7 +25,7 @@ export interface RollingFacts {
 }
 
 /** Confirming this allows stopping a host that holds the only replica of some data. */
-const loneQuestion = ask(
+const lastReplicaQuestion = ask(
   'UPGRADE-ASK-LONE',
   'I accept that data stored on only one host is unavailable while that host is being upgraded.',
   '仅存于单台主机的数据，在该主机升级期间允许读写失败。',
@@ -129,7 +129,7 @@ function factor({ hosts, replicationFactor, failure }: RollingFacts): Finding[] 
 }
 
 /** Warns about data stored on only one host and asks for confirmation. */
-export function loneChecks({ hosts, failure }: RollingFacts, unanswered = failure): Finding[] {
+export function lastReplicaChecks({ hosts, failure }: RollingFacts, unanswered = failure): Finding[] {
   const unknown = hosts.filter(({ dataNodes, lone: found }) => dataNodes > 0 && !found).length > 0;
   const bad = hosts.flatMap(({ host, lone }) => (lone && lone.count > 0 ? [{ host, ...lone }] : []));
   if (!unknown && bad.length === 0) return [];
@@ -146,7 +146,7 @@ export function loneChecks({ hosts, failure }: RollingFacts, unanswered = failur
     zh: '无法查询数据是否在其他主机上均有副本',
     ...(unanswered && { seen: unanswered }),
   });
-  return [...findings, ...(unknown ? [asked] : []), loneQuestion];
+  return [...findings, ...(unknown ? [asked] : []), lastReplicaQuestion];
 }
 
 /** Checks what a rolling upgrade needs: a controller majority, level 4 or 5, all nodes online, replicas on other hosts. Pure. */
@@ -155,8 +155,8 @@ export function rollingChecks(facts: UpgradeFacts, rolling: RollingFacts): Findi
     ...group(rolling),
     ...online(facts),
     ...level(facts),
-    ...untoldGateFindings(facts),
-    ...loneChecks(rolling, facts.unanswered),
+    ...cannotTellGateFindings(facts),
+    ...lastReplicaChecks(rolling, facts.unanswered),
     ...factor(rolling),
   ];
 }

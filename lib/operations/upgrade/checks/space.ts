@@ -13,11 +13,11 @@ const LARGE_PROGRAMS = 10e9;
 
 type BackupFacts = Pick<InstallationFacts, 'backupBytes' | 'base'>;
 
-const isApart = ({ base }: BackupFacts) => base !== undefined && !base.same;
+const isOnOtherFileSystem = ({ base }: BackupFacts) => base !== undefined && !base.same;
 
 /** Returns the bytes that an upgrade needs in the backup directory if that is on a separate file system, otherwise 0. */
 export function neededInBase(at: BackupFacts): number {
-  return isApart(at) ? Math.ceil((at.backupBytes ?? 0) * MARGIN) : 0;
+  return isOnOtherFileSystem(at) ? Math.ceil((at.backupBytes ?? 0) * MARGIN) : 0;
 }
 
 /** Returns the bytes that an upgrade needs on the file system of one installation: zip, unpacked package, and the backup unless it goes elsewhere. */
@@ -26,7 +26,7 @@ export function neededBytes(
   at: BackupFacts,
 ): number {
   const zip = to.sizeBytes ?? UNKNOWN_PACKAGE_BYTES;
-  const backup = isApart(at) ? 0 : (at.backupBytes ?? 0);
+  const backup = isOnOtherFileSystem(at) ? 0 : (at.backupBytes ?? 0);
   return Math.ceil((zip + (to.unpackedBytes ?? zip * UNPACK_FACTOR) + backup) * MARGIN);
 }
 
@@ -71,7 +71,7 @@ function space({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
     ];
   const need = neededBytes(to, at);
   if (freeBytes >= need) return [];
-  const purpose = isApart(at)
+  const purpose = isOnOtherFileSystem(at)
     ? { en: 'the new package', zh: '新安装包' }
     : { en: 'the backup and the new package', zh: '备份与新安装包' };
   return [
@@ -88,7 +88,12 @@ function space({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
 function rollbackSpace({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
   const { host, dir, freeBytes, backupBytes = 0 } = at;
   const need = neededBytes(to, at) + neededInBase(at);
-  if (!isApart(at) || freeBytes === undefined || freeBytes >= need || freeBytes < neededBytes(to, at))
+  if (
+    !isOnOtherFileSystem(at) ||
+    freeBytes === undefined ||
+    freeBytes >= need ||
+    freeBytes < neededBytes(to, at)
+  )
     return [];
   return [
     finding.warning('V-UPG-06', {

@@ -7,7 +7,7 @@ import { requireStillStaged } from '@/lib/operations/shared/still-staged';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { UpgradeScriptArgs } from '../args';
 import { KNOWN_WORDS, scriptPathsOf } from './upgrade-script';
-import { notThere, unknownScript } from './upgrade-script-errors';
+import { downloadUnavailable, unknownScript } from './upgrade-script-errors';
 
 const TOOLS = ['bash', 'unzip', 'sha256sum', 'flock', 'find', 'clear'];
 /** The script only knows packages named `DolphinDB_Linux64_V…`. */
@@ -44,7 +44,7 @@ async function addressIn(ctx: HostContext, args: UpgradeScriptArgs): Promise<str
 }
 
 /** Requests only the package's HTTP headers, with the tool that the script will use. */
-async function requireThere(
+async function requireDownloadable(
   ctx: HostContext,
   url: string,
   sizeBytes: number | undefined,
@@ -58,12 +58,12 @@ async function requireThere(
   });
   ctx.signal.throwIfAborted();
   const seen = stdout.trim().slice(-600);
-  if (timedOut) throw notThere(ctx.conn.address, url, `${seen}\ntimed out`);
-  if (exitCode !== 0) throw notThere(ctx.conn.address, url, `${seen}\nexit ${exitCode}`);
+  if (timedOut) throw downloadUnavailable(ctx.conn.address, url, `${seen}\ntimed out`);
+  if (exitCode !== 0) throw downloadUnavailable(ctx.conn.address, url, `${seen}\nexit ${exitCode}`);
   const length = [...stdout.matchAll(/^\s*content-length: *(\d+)/gim)].at(-1)?.[1];
   const size = length === undefined ? undefined : Number(length);
   if (size !== undefined && sizeBytes !== undefined && size !== sizeBytes)
-    throw notThere(ctx.conn.address, url, `${size} bytes, expected ${sizeBytes}`);
+    throw downloadUnavailable(ctx.conn.address, url, `${size} bytes, expected ${sizeBytes}`);
   return size;
 }
 
@@ -76,7 +76,7 @@ async function inspect(ctx: ActionContext, args: UpgradeScriptArgs): Promise<Tex
   const { script, label } = scriptPathsOf(args);
   if (args.mode === 'offline') return { en: `${script}: recognised`, zh: `${script}：可识别` };
   const url = `${base}${label}.zip`;
-  const size = await requireThere(remote, url, args.package.sizeBytes);
+  const size = await requireDownloadable(remote, url, args.package.sizeBytes);
   return {
     en: `${script}: recognised; ${url} is available${size === undefined ? '' : `, ${size} bytes`}`,
     zh: `${script}：可识别；${url} 可下载${size === undefined ? '' : `，${size} 字节`}`,

@@ -6,7 +6,7 @@ import type { ScriptEnd } from './upgrade-script-errors';
 const QUIET_MS = 20_000;
 const KEPT_LINES = 40;
 /** Per-file progress lines, left out of the log. */
-const DULL = /^\s*(inflating|extracting|creating|linking): |^$/;
+const PROGRESS_LINE = /^\s*(inflating|extracting|creating|linking): |^$/;
 
 /** Runs a command on a terminal and answers its prompts. An unexpected prompt kills its process group. */
 export async function converse(
@@ -20,7 +20,7 @@ export async function converse(
   const lines: string[] = [];
   let unexpected: string | undefined;
   const dialogue = new ScriptDialogue(questions, (line) => {
-    if (DULL.test(line)) return;
+    if (PROGRESS_LINE.test(line)) return;
     lines.push(line);
     if (lines.length > KEPT_LINES) lines.shift();
     ctx.log(line, 'out');

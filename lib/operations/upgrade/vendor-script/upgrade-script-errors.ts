@@ -87,7 +87,7 @@ export function unknownScript(address: string, seen: string): AppError {
 }
 
 /** Returns the error for a version that the host cannot get, before anything is stopped. */
-export function notThere(address: string, url: string, seen: string): AppError {
+export function downloadUnavailable(address: string, url: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-NOT-THERE', {
     en: `${address} cannot download ${url}, or the file at that URL is not the expected package. Nothing was changed.`,
     zh: `${address} 无法下载 ${url}，或该地址上的文件不是预期的安装包。未做任何改动。`,
