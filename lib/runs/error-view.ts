@@ -9,7 +9,10 @@ export type Redact = (text: string) => string;
 
 const SEEN_CHARS = 2000;
 
-/** Returns the error of a run that Deck itself has stopped. It is read when the cause may be long gone. */
+/**
+ * Returns the error of a run that Deck itself has stopped. It is in the past tense, because the cause may be gone
+ * when it is read.
+ */
 export const deckFault = (seen: string): RunError => ({
   code: 'RUN-DECK-FAULT',
   text: {

@@ -95,7 +95,7 @@ async function runPlan(shared: Omit<RunScope, 'watch' | 'hooks' | 'runWait'>, ru
   const scope = {
     ...shared,
     watch,
-    // A wait gives up before its step does, so that the failed run already shows it.
+    // A wait gets half the step's grace period, so that its failure is stored before the run ends.
     runWait: waitRunner(run.attempt, shared.redact, shared.stopGraceMs / 2),
     hooks: combineHooks(
       hooksFor(

@@ -19,7 +19,7 @@ export interface Footprint {
   away: string[];
   /** The nodes that it has taken down and is yet to bring back. */
   out: string[];
-  /** Those, and the nodes that it has stopped for good. */
+  /** Those, and the nodes that it leaves stopped. */
   absent: string[];
   /** The nodes that nothing else may start. */
   held: string[];
@@ -118,7 +118,9 @@ function hostsChangedBy(step: PlanStep): string[] {
   return [...own, ...puts.map(({ hostId = step.hostId }) => hostId)].flatMap((id) => id ?? []);
 }
 
-/** Returns the nodes whose restart is to bring a change in force. A start before the change would pass for it. */
+/**
+ * Returns the nodes that must restart to load a change. A start before the change would be mistaken for that restart.
+ */
 function awaitingChange(steps: PlanStep[], progress: Map<PlanStep, Progress>): string[] {
   const at = steps.findIndex((step) => effectsOf(step).commits && progress.get(step) !== 'done');
   return (at < 0 ? [] : steps.slice(at))

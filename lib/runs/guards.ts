@@ -58,7 +58,7 @@ export function registerGuard(guard: RunGuard): void {
   guards().set(guard.name, guard);
 }
 
-/** Keeps a place in the order for a guard that a higher area registers. */
+/** Reserves a guard's position in the order, for code that registers it later and cannot be imported here. */
 export function reserveGuard(name: string): void {
   if (!guards().has(name)) registerGuard({ name });
 }

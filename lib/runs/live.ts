@@ -15,7 +15,10 @@ interface LiveStep {
 const live = () => singleton('run-live', () => new Map<string, LiveStep>());
 const id = (runId: string, stepKey: string) => `${runId}\n${stepKey}`;
 
-/** The plans that the engine is executing, by run. They cannot change meanwhile, and watchers need them after every step. */
+/**
+ * The plans that the engine is executing, by run. They are cached, because they cannot change during a run and are
+ * read after every step.
+ */
 export const livePlans = (): Map<string, Plan> => singleton('run-live-plans', () => new Map<string, Plan>());
 
 /** Returns the latest live state of a running step. */

@@ -14,7 +14,7 @@ function writtenBy(step: PlanStep): [string, string][] {
   ];
 }
 
-/** A recovery writes the files that the cluster had, and nobody can shorten them first. */
+/** A recovery is exempt from the limit, because the user cannot shorten the files that it restores. */
 const recovers = (step: PlanStep): boolean =>
   effectsOf(step).rewinds || effectsOf(step).reinstalls.length > 0;
 

@@ -39,7 +39,7 @@ function checksByHost(steps: PlanStep[], stops: boolean): HostChecks[] {
   const bare = steps.filter((step) => effectsOf(step).reinstalls.length > 0).map(({ hostId }) => hostId);
   const needs = steps.flatMap((step) => {
     const own = bindStep(step).needs();
-    // Once nodes are down, any host that does not respond would leave them down.
+    // A plan that stops nodes checks every host first, because an unreachable one would leave the nodes down.
     const all = stops && step.hostId ? [{}, ...own] : own;
     return all.map(({ hostId = step.hostId, ...need }: Needs) => ({
       ...need,
@@ -79,7 +79,7 @@ async function checkHost(ctx: Context, plan: Plan, { hostId, steps, needs }: Hos
     conn ? unmetNeeds(conn, needs, ctx.signal) : [],
     pMap(steps.filter(stopsOrStarts), check, { concurrency: STEPS_AT_ONCE }),
   ]);
-  // The others may walk through directories or search for their users, and would find each other.
+  // The other checks run one at a time. They look for processes that use a directory, and would find each other.
   for (const step of steps) if (!stopsOrStarts(step)) await check(step);
   return [...unmet, ...steps.flatMap((step) => found.get(step) ?? [])];
 }
@@ -111,7 +111,7 @@ export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): P
 /** Runs the preflight check and the safety rules for a plan that has no run yet. */
 export function preflightPlan(clusterId: string, plan: Plan, context?: ReviewContext): Promise<Finding[]> {
   const steps = planSteps(plan);
-  // In turn, or the preflight check would take the rules' commands for other users of the files.
+  // One after the other, or the preflight check would mistake the rules' commands for other users of the files.
   return checkOutsideRun({ clusterId, runId: '', plan }, reviewDeps(), async (ctx) => [
     ...oversizedFiles(steps),
     ...(await preflight(ctx, plan, steps)),
@@ -176,7 +176,7 @@ async function checkOutsideRun(
     const redact = runRedactor([], [], plan);
     return found.map((each) => (each.seen ? { ...each, seen: redact(hosts.redact(each.seen)) } : each));
   } finally {
-    // Giving back a shared connection does not stop the commands on it.
+    // Abort first, because releasing a shared connection does not stop the commands on it.
     over.abort();
     scope.end();
     hosts.close();

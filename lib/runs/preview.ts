@@ -19,7 +19,7 @@ import { awaitWithGrace, stopScope } from './stop';
 import type { FileDiff, PlanDryRun, StepDryRun } from './view';
 
 const STEP_MS = 20_000;
-/** These say nothing about the step's outcome. */
+/** The engine causes these errors, so the dry run shows the step as unknown instead of refused. */
 const OF_ENGINE = [
   'RUN-BAD-ARGS',
   'RUN-CANCELLED',

@@ -20,7 +20,10 @@ function noteOf(runId: string, { title }: PlanStep, isCheck: boolean): Text {
     : { en: `Deck is still working on “${title.en}”.`, zh: `Deck 仍在执行“${title.zh}”。` };
 }
 
-/** Adds a note whenever a step, or a check around it, has shown nothing for a while. Returns what ends that. */
+/**
+ * Adds a note whenever a step, or a check around it, has shown nothing for a while. Returns the function that stops
+ * the notes.
+ */
 export function noteQuiet(
   { runId, log }: { runId: string; log: Pick<RunLog, 'write' | 'writtenAt'> },
   step: PlanStep,
@@ -31,7 +34,7 @@ export function noteQuiet(
     const shownAt = Math.max(log.writtenAt, liveStep(runId, step.key)?.lastOutputAt.getTime() ?? 0);
     let leftMs = quietMs - Math.abs(Date.now() - shownAt);
     if (leftMs <= 0) {
-      // A line of the step itself would count as its output.
+      // Logged without the step's key, or the note would count as the step's own output.
       log.write(null, noteOf(runId, step, isCheck));
       quietMs = Math.min(2 * quietMs, QUIET_MS.most);
       leftMs = quietMs;

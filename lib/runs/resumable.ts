@@ -7,7 +7,7 @@ import { supersededBy } from './superseded';
 import { resumableStatuses } from './transitions';
 import type { RunError, RunStatus } from './view';
 
-/** What these plans build on no longer holds, so only a new plan helps. */
+/** After these errors the plan is out of date, so the run cannot be resumed. */
 const OUTDATED_PLAN = [
   'ROLLBACK-ANEW',
   'RESTORE-ANEW',
@@ -22,7 +22,7 @@ export const WENT_BACK = 'went-back';
 
 const REFUSED = 'resume-refused';
 
-/** Keeps the result of a resume's review, so that Deck does not offer a resume that it has refused for good. */
+/** Keeps the result of a resume's review, so that Deck does not offer a resume that it has refused permanently. */
 export async function noteOutdatedPlan(runId: string, attempt: number, blockers: Finding[]): Promise<void> {
   if (blockers.some(({ rule }) => OUTDATED_PLAN.includes(rule)))
     await saveObservation(runId, REFUSED, { attempt });

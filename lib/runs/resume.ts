@@ -90,7 +90,7 @@ function expired({ steps }: Resumed, plan: Plan): string[] {
   const movesNodes = (step: PlanStep): boolean => takesDown(step) || effectsOf(step).starts.length > 0;
   const since = all.slice(all.findLastIndex((step) => movesNodes(step) && hasBegun(step)) + 1);
   const first = since.findIndex((step) => traitsOf(step).expires && isFinished(step));
-  // Without a stop ahead, nothing rests on them any more.
+  // These results are needed only for a later stop, so without one they are not repeated.
   if (first < 0 || !since.slice(first).some(takesDown)) return [];
   return since.slice(first).flatMap((step) => (isFinished(step) ? step.key : []));
 }

@@ -41,7 +41,7 @@ export async function ruleFindings(ctx: RuleContext): Promise<Finding[]> {
 export const hooksFor = (...attempt: Parameters<RunHooksFactory>): RunHooks[] =>
   [...rules().values()].flatMap((rule) => rule.hooks?.(...attempt) ?? []);
 
-/** Returns the blockers, and the hazards that nobody has accepted for this run. */
+/** Returns the blockers, and the hazards that are not accepted for this run. */
 export async function openFindings(runId: string, findings: Finding[]): Promise<Finding[]> {
   if (findings.length === 0) return [];
   const accepted = await acceptedFor(runId);

@@ -18,7 +18,7 @@ interface Turns {
   /** The number of the long run's steps that are stopping or starting nodes. */
   steps: number;
   isStarting: boolean;
-  /** The nodes of the starts that have run beside it, until it has taken note. */
+  /** The nodes of the starts that have run beside it, until the long run has read them. */
   started: Set<string>;
 }
 

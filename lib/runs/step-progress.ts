@@ -26,7 +26,7 @@ export function trackProgress(show: (progress?: StepProgress) => void, renew: ()
     onCount(progress) {
       if (hasAdvanced(progress)) {
         renew();
-        // The waits inside the step have limits of their own.
+        // Report the progress to the waits inside the step too, because they have their own time limits.
         progressReporter()();
       }
       last = progress;

@@ -60,7 +60,9 @@ export async function afterStartBeside(run: RunScope): Promise<void> {
   if (run.admitsStart) await awaitStartBeside(run.runId, runContext(run, run.signal));
 }
 
-/** A start is admitted by the steps that have begun, so no further step may begin until it has ended. */
+/**
+ * A start beside this run was allowed for the steps begun so far, so the next step waits until that start has ended.
+ */
 async function begin(run: RunScope, step: PlanStep): Promise<StepEnd | undefined> {
   const { runId, clusterId, signal } = run;
   const unless = run.admitsStart ? { clusterId, ...startBeside(runId) } : undefined;

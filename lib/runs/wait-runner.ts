@@ -35,7 +35,7 @@ function reporter(runId: string, view: WaitView, { checks = [] }: Wait, redact: 
   };
 }
 
-/** Work that was abandoned may still return from a call, and must not report to a step that has moved on. */
+/** The work of a skipped wait may still be running, so its log lines and progress are dropped. */
 function contextFor<C extends ActionContext>(ctx: C, skipped: AbortSignal, saw: Saw): C {
   const own: Pick<ActionContext, 'signal' | 'log' | 'progress'> = {
     signal: AbortSignal.any([ctx.signal, skipped]),

@@ -36,7 +36,7 @@ export async function storedWaits(runId: string): Promise<StoredWait[]> {
  * Skipping a failed wait keeps the skips that led up to it, or two waits of one step would fail in turn for ever.
  */
 export function skipsIn(stored: StoredWait[], attempt: number): WaitView[] {
-  // A waiver passes a wait only while it cannot tell, so the next such wait asks again.
+  // Skips by a waiver are left out, because a waiver applies only while the check cannot tell.
   const own = stored.filter((each) => each.attempt === attempt && each.view.skippedBy !== undefined);
   const kept = own.some(({ afterFailure }) => afterFailure) ? skipsIn(stored, attempt - 1) : [];
   return [...kept, ...own.map(({ view }) => view)];

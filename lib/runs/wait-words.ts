@@ -1,7 +1,7 @@
 import type { Text } from '@/lib/core/text';
 import type { WaitView } from './view';
 
-/** Most waits end within seconds, and need nobody's attention. */
+/** Shorter waits are not shown, because most end within seconds. */
 export const NOTABLE_WAIT_MS = 10_000;
 
 export const skipCovers = (check: string): Text => ({

@@ -149,7 +149,7 @@ export class RunWatch {
 
   /** The processes are listed last, because that check is the quickest and its error the most exact. */
   private async lastCheck(ctx: ActionContext, done: PlanStep[], hooks?: AttemptHooks): Promise<void> {
-    // Otherwise the preflight check or the previous stop has only just compared them.
+    // Without a gate or a start before, the preflight check or the previous stop has just compared the nodes.
     const hasWaited = [...done, ctx.step]
       .map(effectsOf)
       .some(({ gates, starts }) => gates || starts.length > 0);
@@ -185,7 +185,7 @@ export class RunWatch {
     const stopped = planSteps(this.plan).flatMap((step) => (step.host ? effectsOf(step).stops : []));
     if (stopped.length === 0) return;
     const seen = await observer().observe?.({ ...ctx, plan: this.plan });
-    // Without a process, the leader may only not have noticed the stop yet.
+    // Only a process counts, because the leader may still list a node that has just stopped.
     const back = stopped.filter((alias) => seen?.running.get(alias) !== undefined);
     if (back.length > 0) throw cameBack(back);
   }

@@ -88,7 +88,10 @@ export async function editedCopies(
   ).flat();
 }
 
-/** While the group is silent, a value that all copies share may be its own, unless a drift check has seen otherwise. */
+/**
+ * If the Raft group does not respond, a value that all copies share may be its own save. It counts as a hand edit
+ * only if a drift check saw it as one.
+ */
 export function withoutGroupSaves(clusterId: string, copies: EditedCopy[]): Promise<EditedCopy[]> {
   const certain = async (copy: EditedCopy): Promise<EditedCopy> => {
     const seen = copy.edits.length > 0 ? await lastSeen(clusterId, copy) : [];

@@ -24,7 +24,7 @@ function nodeEdits(rows: EntryChange[]): RevisionEdit[] {
   return [...groupBy(sites, ({ alias }) => alias)].map(([name, own]) => {
     const was = own.find(({ before }) => before !== undefined);
     const is = own.find(({ after }) => after !== undefined);
-    // A row that keeps its address has changed its other columns.
+    // If the address is the same, another column has changed, so that is shown instead.
     return was === is
       ? { name, before: was?.before, after: is?.after }
       : { name, before: was?.address, after: is?.address };

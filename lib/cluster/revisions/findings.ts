@@ -36,7 +36,7 @@ export function findingsOf(
 /** Returns the errors that are new, ignoring changes of line number. */
 export function newErrors(before: readonly Finding[], after: readonly Finding[]): Finding[] {
   const known = new Set(before.map(unnumbered));
-  // Where repeats were only counted, a removed line brings another of them into view.
+  // Only the first repeats of an error are listed. Removing one line lists another, which is not a new error.
   const counted = before.filter(({ matchKey }) => matchKey === REPEATS);
   const wasCounted = (one: Finding): boolean =>
     counted.some(({ rule, file }) => rule === one.rule && file === one.file) &&

@@ -25,7 +25,7 @@ async function due(): Promise<string[]> {
   const clusters = await db().cluster.findMany({
     where: {
       deployedAt: { not: null },
-      // The others have nothing to compare with.
+      // A cluster without a revision or a deployment has no stored files to compare with.
       OR: [
         { revisions: { some: { status: 'applied' } } },
         { runs: { some: { kind: 'deploy', status: 'succeeded' } } },

@@ -84,7 +84,7 @@ export async function clearSatisfiedMarks(clusterId: string, nodes: NodeArgs[]):
     // Keep the mark if a newer revision has set it again.
     const where = { clusterId, alias, revision };
     if (open.length === 0) await db().restartMark.deleteMany({ where });
-    // A write outdates open reviews.
+    // Write only a real change, because every write makes open reviews out of date.
     else if (!dequal(before, JSON.parse(JSON.stringify(open))))
       await db().restartMark.updateMany({ where, data: { open: json(open) } });
   };

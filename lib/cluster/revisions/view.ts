@@ -19,7 +19,7 @@ import type { ConfigView } from './types';
 
 const reading = () => singleton('config-views', () => new Map<string, Promise<ConfigView>>());
 
-/** Call after a change, so that nobody joins a read that began before it. */
+/** Call after a change, so that later callers do not share a read that began before it. */
 export function forgetView(clusterId: string): void {
   reading().delete(clusterId);
 }

@@ -60,7 +60,10 @@ export async function awaitReplicas(
   return evidence;
 }
 
-/** Leaves a stop to the user, because nothing shows that it is safe. A compute node has no part in the replicas. */
+/**
+ * Pauses the run so that the user decides, because nothing shows that the stop is safe. Nodes without data or
+ * metadata need no pause.
+ */
 export async function pauseBeforeStop({ runId }: ActionContext, leaving: NodeArgs[]): Promise<void> {
   if (!leaving.some((node) => holdsData(node) || holdsMetadata(node))) return;
   const reason = new AppError('ROLLING-UNCHECKED', {

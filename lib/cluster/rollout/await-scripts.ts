@@ -50,7 +50,7 @@ export type NodeScripts = StartScripts & { ageMs: number };
 
 /** Returns what the log says about the start of the node's process, or undefined if it has no process. */
 export async function scriptsOf(ctx: CheckContext, node: NodeArgs): Promise<NodeScripts | undefined> {
-  // In this order, a delay can only move the start to an earlier time.
+  // Read the clock first, so that a slow reply makes the start look earlier and no log line is missed.
   const now = await wallClock(node);
   const process = await processOf(ctx, node);
   if (!process) return undefined;
@@ -71,7 +71,10 @@ export async function scriptsOf(ctx: CheckContext, node: NodeArgs): Promise<Node
   };
 }
 
-/** The scheduler starts after the start-up script, so its answer does not depend on the wording of the log. */
+/**
+ * The scheduler starts after the start-up script, so a list of jobs proves that the script has ended, whatever the
+ * log says.
+ */
 async function listsJobs({ clusterId, signal }: HostContext, node: NodeArgs): Promise<boolean> {
   try {
     if (!(await isServing(node, clusterId))) return false;

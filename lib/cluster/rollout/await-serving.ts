@@ -18,7 +18,10 @@ const servingWait = ({ alias }: NodeArgs): Wait => ({
   checks: ['readiness'],
 });
 
-/** Waits until a node says that it has loaded its data. A reply that cannot tell may pass, so the wait shows it and goes on. */
+/**
+ * Waits until a node says that it has loaded its data. An unusable reply may be temporary, so the wait shows it and
+ * continues.
+ */
 export async function awaitServing(ctx: ActionContext, node: NodeArgs): Promise<void> {
   await skippable(ctx, servingWait(node), async (waiting, saw) => {
     let last: boolean | Error = false;

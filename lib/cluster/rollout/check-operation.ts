@@ -29,7 +29,7 @@ import { stopNodesAction } from './stop-nodes';
 const RETRIES = 3;
 const RETRY_MS = 1000;
 
-/** A start is first aid, so neither an election nor one late answer may fail it. */
+/** A start is often an urgent repair, so it retries instead of failing on an election or one late answer. */
 async function askWithRetries(
   ctx: ActionContext,
   { start, controllers }: CheckOperationArgs,
@@ -48,7 +48,10 @@ function requireKnown({ nodes }: CheckOperationArgs, view: LeaderView): void {
   if (gone.length > 0) throw blockerError(unknownNodesRefusal(gone.map(({ alias }) => alias)));
 }
 
-/** Where the leader cannot tell, the data nodes may still show a last replica. Anything less needs the user's word. */
+/**
+ * If the leader cannot tell, asks the data nodes for last replicas. If they show none, the user must have accepted
+ * the doubt.
+ */
 async function lastReplicasFromNodes(
   ctx: ActionContext,
   error: unknown,
@@ -58,7 +61,7 @@ async function lastReplicasFromNodes(
   if (!cannotTellOf(error)) throw error;
   const away = leaving.map(({ alias }) => alias);
   const [count = 0] = (await tallyOnNodes(ctx.clusterId, online, [{ away, online }]))?.lone ?? [];
-  // A dry run leaves the question to its review.
+  // A dry run does not ask, because its review shows the question.
   const isAsked = !ctx.runWait || isAccepted({ rule: 'OPERATE-REPLICAS' }, await acceptedFor(ctx.runId));
   if (count === 0 && !isAsked) await skippable(ctx, beforeStop(leaving), () => Promise.reject(error));
   return { count, examples: [] };
@@ -122,7 +125,8 @@ export const checkOperation: Action<CheckOperationArgs> = {
     await requireReplicas(ctx, args, view);
     return 'needed';
   },
-  // The preflight check takes time, and a resume skips this step.
+  // The replicas are checked again before the stop, because the preflight check takes time and a resume skips this
+  // step.
   async beforeStop(ctx, args) {
     // A round repeats its own gate.
     if (!isStepOf(ctx.step, stopNodesAction) || ctx.step.args.round || ctx.step.args.again) return;

@@ -15,7 +15,7 @@ const ASK_MS = 5000;
 
 /**
  * A leader lists a node as online until it misses its heartbeats. Returns its view with those nodes offline that have
- * no process and do not respond. Where a host cannot be asked, the leader's word stands.
+ * no process and do not respond. If a host cannot be asked, the leader's list is kept for it.
  */
 export async function withoutExited(
   view: LeaderView,
@@ -23,7 +23,7 @@ export async function withoutExited(
 ): Promise<LeaderView> {
   const online = new Set(view.nodes.flatMap((row) => (row.online ? row.alias : [])));
   const check = async (at: ResolvedInstallation): Promise<void> => {
-    // The view has the controllers' own replies.
+    // Controllers need no check, because they have just replied themselves.
     const listed = nodesIn(at).filter((node) => online.has(node.alias) && !holdsMetadata(node));
     if (listed.length === 0 || at.watchedOnly) return;
     const signal = AbortSignal.timeout(ASK_MS);

@@ -139,7 +139,7 @@ async function inspectAt(ctx: ActionContext, args: GateArgs, isLast: boolean): P
   const quorum = quorumStatus(args, view);
   if (!view.leader || args.quorumOnly)
     return { open: quorum.ok, led: quorum.ok, lost: quorum.lost, seen: quorum.seen };
-  // The review asks about this, but a new version may only just have become the leader.
+  // The review checked the leader's list of nodes, but an upgraded controller may have become the leader since.
   if (view.untold && args.leaving.length > 0 && !(await waiversOf(ctx)).has('members'))
     throw unreadableReply('getClusterPerf', view.untold.seen ?? '');
   try {
@@ -259,11 +259,11 @@ export async function awaitGate(
       const found = await inspectAt(ctx, args, checks === 1);
       const { chunks, scan } = found;
       const tookMs = Math.max(performance.now() - began, scan ? durationOf(scan) : 0);
-      // Two slow polls are further apart than all the quick ones.
+      // If polls are slow, two are enough, because they span more time than all the quick ones would.
       const needed = tookMs > checks * POLL_EVERY_MS ? Math.min(checks, 2) : checks;
       steady = found.open ? steady + 1 : 0;
       const writes = scan?.tally.writes ?? [];
-      // One poll cannot tell a write from a transaction that is stuck.
+      // One poll cannot tell a write from a stuck transaction, so the gate waits for the writes of its first open poll.
       stalled = steady === 1 && checks > 1 ? writes : stalled.filter((each) => writes.includes(each));
       const observed =
         steady >= needed && stalled.length > 0

@@ -35,7 +35,7 @@ export async function readinessOf(node: NodeArgs, clusterId: string): Promise<bo
       async (session) => node.role === 'computenode' || isInitialized(session, node, clusterId),
     );
   } catch (error) {
-    // Waiting does not fix a login, and the node would be blamed for it.
+    // A failed login is thrown at once. Waiting would not fix it, and would end in an error about the node.
     if (!isDdbError(error) || isDdbError(error, 'DDB-AUTH', 'DDB-CERTIFICATE', 'DDB-UNENCRYPTED'))
       throw error;
     // The call is documented only for data and compute nodes.

@@ -32,7 +32,7 @@ function largestGroup(members: NodeArgs[], links: Links): NodeArgs[] {
   return groups.sort((a, b) => b.length - a.length)[0] ?? [];
 }
 
-/** Counts those that are still silent, and on which the user has agreed to rely. */
+/** Counts the controllers that do not reply, but that the user has agreed to rely on. */
 async function acceptedAsSilent(
   { runId }: ActionContext,
   nodes: NodeArgs[],
@@ -63,11 +63,11 @@ export async function requireMajority(
   const links = await testLinks(ctx, responding, controllers);
   const members = controllers.filter(({ alias }, at) => {
     const { reachable, cutOff, error } = view.controllers[at] ?? {};
-    // During an election, the connections say more than the controllers' reports.
+    // During an election the controllers' reports are unreliable, so the tested connections decide.
     if (reachable) return !cutOff || (!view.leader && links.size > 0);
     const isListed =
       alias === view.hiddenLeader || view.nodes.some((row) => row.alias === alias && row.online);
-    // A frozen process accepts connections too.
+    // A frozen process still accepts connections, so a controller that timed out does not count.
     return isListed && !isDdbError(error, 'DDB-TIMEOUT') && [...links.values()].some((to) => to.get(alias));
   });
   const now = largestGroup(members, links);

@@ -52,7 +52,7 @@ export function keepScan(run: Run, leaving: NodeArgs[], scan: Scan): void {
   else kept().set(run.clusterId, { scan, terms: scanKey(run, leaving, scan.view) });
 }
 
-/** Must precede every stop and start. */
+/** Call before every stop and start, because they make the scan out of date. */
 export const dropScan = ({ clusterId }: Run): void => void kept().delete(clusterId);
 
 /** Returns the offered scan, once, if it still applies. `isLast` means that no further scan precedes the stop. */

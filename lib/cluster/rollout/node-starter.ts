@@ -88,7 +88,7 @@ function startRefusal(aliases: string[], error: AppError): AppError {
   const { seen = error.text.en, cannotTell } = error.detail;
   if (!cannotTell && adviceFor(seen)) return error;
   const { en, zh } = names(aliases);
-  // Any other error reports a fault, such as a lost agent, and passes with that fault.
+  // Any other error keeps its code, because it reports a fault, such as a lost agent, and ends once that is fixed.
   return new AppError(cannotTell ? 'START-REFUSED' : error.code, {
     en: `${en} did not start, because the leader’s startDataNode failed.`,
     zh: `${zh} 未能启动：leader 执行 startDataNode 失败。`,
@@ -206,7 +206,7 @@ export class NodeStarter {
       }
       this.ctx.log(errorLine(error), 'err');
     }
-    // The time that a busy leader takes to reply is not the agent's.
+    // The agent's time limit starts now, so that a busy leader's slow reply does not count against it.
     order.at = performance.now();
   }
 

@@ -5,7 +5,7 @@ import { joinTexts, type Text } from '@/lib/core/text';
 import { type DdbError, isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { reasonIn } from '@/lib/protocols/dolphindb/server-faults';
 
-/** Returns whether a controller has answered, and said no. */
+/** Returns whether a controller rejected the call, as opposed to not responding. */
 export const isRefusal = (error: unknown): error is DdbError =>
   isDdbError(error, 'DDB-ERROR', 'DDB-NO-PRIVILEGE', 'DDB-UNKNOWN-FUNCTION');
 

@@ -63,7 +63,7 @@ export async function bestTally(
     if (!(await isWaived(ctx, error))) throw error;
     const tally = await tallyOnNodes(ctx.clusterId, onlineData(view), outages);
     if (tally) return tally;
-    // The tasks still show that it is too early.
+    // No list of replicas is usable, but open recovery tasks still show that the stop must wait.
     if ((await openTasks(ctx, leader)) > 0) return { chunks: 0, incomplete: 1, writes: [], lone: [] };
     throw error;
   }

@@ -22,7 +22,9 @@ import { stillLoading } from './in-service';
 import { withSince } from './plan-time';
 import { nodesStillToStop, runningOf } from './running';
 
-/** The gate was passed a moment ago; after a resume it may have closed again. */
+/**
+ * Shorter than the gate's own limit, because the gate normally passed a moment ago. After a resume it may be closed.
+ */
 const REPEAT_GATE_MS = 120_000;
 
 const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'datanode');
@@ -150,7 +152,7 @@ export const ready: Action<ReadyArgs> = {
 export const settle: Action<ControllersArgs> = {
   name: 'rolling-settle',
   impact: 'routine',
-  // A pause should find the data recovered, unless that takes long.
+  // A pause waits up to a minute, so that the run normally pauses with the data recovered.
   pausableAfterMs: 60_000,
   args: ControllersArgs,
   describe: () => ({ commands: [complete] }),

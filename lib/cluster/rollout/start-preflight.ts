@@ -163,7 +163,7 @@ export async function startPreflight(ctx: PreflightContext, node: NodeArgs): Pro
   if (route.by === 'defaults' || route.by === 'commands') return session;
   if ('unit' in route && route.unit.uid === undefined && !view.root)
     return [unitNeedsRoot(node, route.unit.unit)];
-  // Its record is of a system whose users and limits the plan has yet to set up again.
+  // On a host that the plan rebuilds, the recorded user and limits do not exist yet, so they cannot be checked.
   const isRebuilt = steps.some(
     (step) => step.hostId === node.hostId && effectsOf(step).reinstalls.length > 0,
   );

@@ -48,7 +48,8 @@ async function sendStopRequest(
   aliases: string[],
   again = true,
 ): Promise<boolean> {
-  // It can take half a minute to reach a busy leader. A request that may have been sent is not taken back.
+  // It can take half a minute to reach a busy leader. So the last check is repeated just before the request, but not
+  // for a retry, because the first request may have arrived.
   let confirmed = again ? undefined : Promise.resolve();
   try {
     await onLeaderInRun(ctx, args.clusterId, args.controllers, async (session, leader) => {

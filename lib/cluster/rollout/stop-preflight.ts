@@ -67,7 +67,7 @@ async function launcherNotes(
 ): Promise<Finding[]> {
   const supervision = commands ? undefined : found.supervision;
   const holds = stepsBefore(ctx).some((step) => effectsOf(step).holds);
-  // Maintenance keeps other starters from working too.
+  // Maintenance needs no warning, because it also disables whatever else starts the node at boot.
   const starter =
     holds && ctx.plan.kind !== 'maintenance-enter' && starterAtBoot(found, jobs, unitName(node));
   const edited =

@@ -30,7 +30,7 @@ async function stopContainer(ctx: HostContext, node: NodeArgs, process: ServerPr
   return (await pollNodes(ctx, wait, gone)) === true;
 }
 
-/** A layout that cannot keep a majority without these nodes has had its outage confirmed. */
+/** Skipped if the layout has no majority without these nodes, because the user has then confirmed the outage. */
 async function keepMajority(ctx: ActionContext, together: StopArgs['majority']): Promise<void> {
   if (!together) return;
   const { controllers, nodes } = together;

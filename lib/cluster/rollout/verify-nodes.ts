@@ -28,7 +28,8 @@ async function prove(ctx: HostContext, node: NodeArgs): Promise<void> {
     return last.state === 'proven' ? last : undefined;
   });
   if (!proven) throw startError(node, isGone ? 'gone' : 'silent', await collectEvidence(ctx, node));
-  // No leader vouches for a node that Deck starts itself, and it may respond while it still recovers its data.
+  // No leader reports on a node that Deck starts itself. It may respond while it still recovers its data, so wait for
+  // that.
   if (!proven.marked && isLaunched(node)) await awaitServing(ctx, node);
   const { pid } = proven.process;
   ctx.log({

@@ -1,4 +1,4 @@
-// Closes the cluster.cfg that controllers write for Deck, if it holds a secret.
+// Keeps other Linux users from reading a cluster.cfg that holds a secret.
 import 'server-only';
 import { fileOf } from '@/lib/cluster/installations/paths';
 import { closeFile, closeIfSecret, hasSecret } from '@/lib/cluster/permissions/secret-files';
@@ -26,7 +26,7 @@ async function closeAll(
   return failures;
 }
 
-/** Throws CONFIG-OPEN before the secret has left Deck. */
+/** Restricts the file's permissions before a secret is saved in it. Throws CONFIG-OPEN if that fails. */
 export async function closeBeforeSave(
   ctx: ActionContext,
   controllers: NodeArgs[],
@@ -37,7 +37,7 @@ export async function closeBeforeSave(
   if (failure) throw failure;
 }
 
-/** A controller may have replaced the file with a new one. Never throws. */
+/** Restricts the file's permissions again, because a controller may have replaced it during the save. Never throws. */
 export async function closeSaved(ctx: ActionContext, controllers: NodeArgs[]): Promise<void> {
   if (!ctx.signal.aborted) await closeAll(ctx, controllers, closeIfSecret);
 }

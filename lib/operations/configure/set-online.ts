@@ -88,7 +88,7 @@ export const setOnlineAction: Action<SetOnlineArgs> = {
           );
         }
       });
-      // Now, or the run's result would ask for a restart that is not needed.
+      // Clear the restart marks now, or the run's result would ask for a restart that is not needed.
       const { clearSatisfiedMarks } = await import('@/lib/cluster/revisions/restart-marks');
       await clearSatisfiedMarks(args.clusterId, [args.node]);
     } catch (error) {

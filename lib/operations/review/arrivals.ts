@@ -21,13 +21,13 @@ import { missingPreloads, preloadsOf } from './missing-preloads';
 
 type Hosts = ResolvedCluster['hosts'];
 
-/** The preflight check reports a host that does not respond. */
+/** Turns an error into a warning. An unreachable host is left out, because the preflight check reports it. */
 function unchecked(error: unknown): Finding[] {
   if (!isAppError(error)) throw error;
   return isHostFailure(error.code) ? [] : [{ ...findingOf(error), severity: 'warning' }];
 }
 
-/** A host keeps its name when its address changes. */
+/** Ports are keyed by the host's name, so a change of its address does not make them new. */
 function portsOf(spec: ClusterSpec): { key: string; alias: string; host: string; port: number }[] {
   const names = new Map(spec.hosts.map(({ address, name }) => [address, name]));
   return spec.nodes.flatMap((node) => {

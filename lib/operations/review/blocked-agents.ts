@@ -11,7 +11,7 @@ import { isRunning } from '@/lib/state/condition';
 import type { ClusterState } from '@/lib/state/types';
 import { names } from '@/lib/state/wording';
 
-/** A hazard and no blocker, because a firewall may let only DolphinDB connect. */
+/** This is a hazard, not a blocker, because a firewall may block Deck's test and still let DolphinDB connect. */
 function agentBlocked({ alias, address, port }: NodeArgs, led: string[]): Finding {
   const { en, zh } = names(led);
   return finding.warning('START-AGENT-BLOCKED', {

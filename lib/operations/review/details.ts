@@ -1,4 +1,4 @@
-// The lines of a summary that appear only if the plan gives them something to say.
+// The optional lines of a review's summary, such as fault tolerance and versions.
 import { dequal } from 'dequal';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { groupBy } from '@/lib/core/group-by';

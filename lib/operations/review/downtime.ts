@@ -27,7 +27,7 @@ const isRepair = ({ state, stops, starts }: Outlook): boolean =>
 export function outageFindings({ spec }: ResolvedCluster, outlook: Outlook): Finding[] {
   if (isRepair(outlook)) return [];
   const { plan, course, state: observed, stops } = outlook;
-  // Silent nodes have their own hazard.
+  // Nodes that do not reply count as serving here, because `silentFindings` reports them.
   const silent = silentNodes(observed);
   const state = silent.length > 0 ? withServing(observed, silent) : observed;
   const missing = state.nodes.filter((node) => isEssential(node) && node.inContact !== 'yes');
@@ -149,13 +149,13 @@ function stopFindings(
     .flatMap(nodesIn)
     .filter(({ alias }) => stops.has(alias) && (!isNodeChange || starts.has(alias)));
   const data = state.nodes.filter(holdsData);
-  // Whoever stops only some data nodes expects the others to keep serving.
+  // A user who stops only some data nodes expects the others to keep serving, so a loss of writes is a hazard.
   const isOutage =
     !(isAsked && data.every(({ alias }) => stops.has(alias))) &&
     data.some(({ alias, inContact }) => stops.has(alias) && inContact !== 'no') &&
     now.reads !== 'no' &&
     worst.lacksDataNodes;
-  // An election is too short to deserve a second question.
+  // A change of nodes is confirmed already, so the short election is only a warning.
   const isMinor = isNodeChange && controllers.length > 1;
   return [
     ...lossNotices(away, isOutage),

@@ -15,7 +15,7 @@ import type { RunKind } from '@/lib/state/operation-table';
 const SEARCHED = 20;
 const COMPARED = 5;
 
-/** Their steps tell the size of the work. Other kinds copy or delete users' data, of which a plan does not tell the amount. */
+/** Runs of these kinds take similar times for the same steps. The others depend on the amount of users' data. */
 const SIZED_BY_STEPS: string[] = [
   'start',
   'stop',
@@ -52,7 +52,7 @@ const stepSignature = (plan: Plan): string =>
     .sort()
     .join();
 
-/** Rounds up, and keeps a unit until the next one is exact enough. */
+/** Rounds up: to 5 seconds below two minutes, and to minutes below three hours. */
 function rounded(ms: number): Text {
   const seconds = Math.max(5, Math.ceil(ms / 5000) * 5);
   if (seconds < 120) return { en: `${seconds} s`, zh: `${seconds} 秒` };

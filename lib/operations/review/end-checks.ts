@@ -38,7 +38,7 @@ export function resultingConfigFindings(
 ): Finding[] {
   const { plan, pending, stops, starts } = outlook;
   const isSame = before.documents === after.documents;
-  // Older config files come from the hosts, where the safety rules check them.
+  // Files that the plan restores are checked by the safety rules on the hosts, not here.
   const isReplaced = plan.kind === 'destroy' || pending.some((step) => effectsOf(step).rewinds);
   if (isSame && (isReplaced || stops.size + starts.size === 0)) return [];
   const present = findingsOf(before.spec, before.documents, context);

@@ -54,7 +54,7 @@ const OUTDATES_PLANS: string[] = [
   'upgrade-rollback',
 ] satisfies OperationName[];
 
-/** Whether a request still matches its plan shows only when it is due, so the review can only say that it may not. */
+/** Notes the scheduled requests that this plan may invalidate. Deck knows for sure only when each is due. */
 async function scheduledFindings(clusterId: string, { kind }: Plan): Promise<Finding[]> {
   if (!OUTDATES_PLANS.includes(kind)) return [];
   const requests = await db().changeRequest.findMany({
@@ -84,7 +84,7 @@ async function scheduledFindings(clusterId: string, { kind }: Plan): Promise<Fin
 /** Returns those of these nodes that a request would start if they were down. */
 function startedBy({ operation, reviewed }: ChangeRequest, aliases: string[]): string[] {
   const { summary, parameters } = (reviewed ?? {}) as Reviewed;
-  // A start also takes the nodes that were running at its review.
+  // A start covers all its selected nodes, including those that were running at its review.
   if (operation === 'start') {
     const chosen = new Map(parameters).get('aliases');
     return aliases.filter((alias) => chosen?.includes(JSON.stringify(alias)) ?? true);

@@ -17,7 +17,7 @@ import { recordRevision } from '../configure/record-revision';
 import type { Outlook } from './outlook';
 import { writtenTexts } from './planned-config';
 
-/** These leave the config files as the revision has them. */
+/** Unfinished operations of these kinds have changed no config file, so a difference is still a hand edit. */
 const KEEP_CONFIG_FILES: Unfinished['kind'][] = ['open-upgrade', 'upgrade', 'run'];
 
 /** Returns whether the plan replaces the files with older ones, or Deck itself may have written what differs. */

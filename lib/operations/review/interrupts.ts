@@ -11,7 +11,7 @@ import { copying, sentences, some } from './words';
 
 const nobody: Text = { en: 'Nobody. No node stops.', zh: '无。不会停止任何节点。' };
 
-/** Says what fails `then` that works `now`. */
+/** Describes the reads and writes that work `now` but fail `then`. */
 export function lossWords(now: Service, then: Service): Text | undefined {
   const reads = isWorse(then.reads, now.reads) && then.reads;
   const writes = isWorse(then.writes, now.writes) && then.writes;

@@ -10,10 +10,10 @@ import type { Outlook } from './outlook';
 
 /** These findings only say what clients lack while nodes are down. */
 const OF_NODES = ['OPERATE-AWAY', 'OPERATE-LEADER', 'CONTAINER-NEIGHBOURS'];
-/** So do these, but missing replicas cause them too. */
+/** These are routine only if the layout causes them, because missing replicas can cause them too. */
 const OF_REPLICAS = ['OPERATE-LAST-REPLICA', 'UPGRADE-ASK-LONE'];
 
-// A node counts as catching up after every restart, so that is no fault.
+// Catching up does not count as a fault, because every node does it after a restart.
 const serves = (node: NodeState): boolean =>
   isRunning(node) && node.inContact === 'yes' && !node.cannotStore && !node.blocked && !node.lacksChunks;
 
@@ -25,7 +25,7 @@ function stopsAllReplicas(spec: ClusterSpec, { course }: Outlook): boolean {
   return worstMoment(sound, { ...course, steps }).service.reads !== 'yes';
 }
 
-/** Makes the hazards routine that no fault has caused. Pure. */
+/** Turns hazards that only the layout causes into routine findings. Pure. */
 export function withLayoutDowntime(
   { name, spec }: { name: string; spec: ClusterSpec },
   outlook: Outlook,

@@ -1,4 +1,4 @@
-// What a review makes of a host that no longer has its nodes' address. Pure.
+// Findings and step labels for a host that no longer has its nodes' address. Pure.
 import { requestOf } from '@/lib/cluster/state/planned';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -9,7 +9,7 @@ import type { ClusterState } from '@/lib/state/types';
 
 const STARTING = ['start', 'restart', 'rolling-restart'];
 
-/** A hazard and no blocker, because an address that is only mapped to a host looks the same. */
+/** This is a hazard, not a blocker, because a working address behind NAT is missing from the host too. */
 export function lostAddressFindings(state: ClusterState, plan: Plan): Finding[] {
   const lost = state.hosts.filter(({ lacksAddress }) => lacksAddress);
   // A change of nodes checks addresses itself.
@@ -30,7 +30,10 @@ export function lostAddressFindings(state: ClusterState, plan: Plan): Finding[] 
     );
 }
 
-/** Shows the steps on such a host under the address at which they run. An upgrade finds its steps by their labels. */
+/**
+ * Shows the steps on such a host under the address at which they run. An upgrade keeps its labels, because it finds
+ * its steps by them.
+ */
 export function withPresentLabels({ hosts }: ClusterState, plan: Plan): Plan {
   const labels = hosts.flatMap(({ id, lacksAddress, sshAddress }) =>
     lacksAddress && sshAddress ? [[id, sshAddress] as const] : [],

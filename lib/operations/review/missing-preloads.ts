@@ -40,7 +40,7 @@ function pathsFor(spec: ClusterSpec, { alias }: NodeSpec, entry: string): string
   ]);
 }
 
-/** Only an image that the host has already can be looked into. */
+/** Deck pulls no image for this check, so an image that the host lacks counts as complete. */
 async function imageLacks(conn: HostConnection, image: string, paths: string[]): Promise<boolean> {
   const look = 'for p; do [ ! -e "$p" ] || exit 0; done; echo lacks';
   const inside = paths.map((path) => posix.resolve(IMAGE_PROGRAMS, path));
@@ -63,7 +63,7 @@ function lacks(
     if (pkg?.image || at.project) return pkg ? imageLacks(conn, pkg.fileName, paths) : false;
     const inside = searched.filter((path) => path.startsWith(`${programs}/`));
     const shipped = pkg && (await shippedFiles(pkg.id));
-    // A package that the hosts download is known once it is unpacked.
+    // Deck has no file list of a package that the hosts download, so it can tell only once that is unpacked.
     if (!shipped) return inside.length === 0 || probed(binary).type === 'file';
     const files = [...shipped.keys()].map((name) => `${programs}/${name}/`);
     return !inside.some((path) => files.some((file) => file.startsWith(`${path}/`)));

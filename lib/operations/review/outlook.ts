@@ -27,7 +27,7 @@ export interface Outlook {
 export function courseOf(steps: PlanStep[], spec: ClusterSpec): Course {
   const effects = steps.map(effectsOf);
   return {
-    // No run gets past a wait for a node that stays down.
+    // A node that a step waits for counts as started, because the run fails if it stays down.
     steps: effects.map(({ stops, starts, awaits }) => ({ stops, starts: [...starts, ...awaits] })),
     spec,
     replicates: effects.some(({ replicates }) => replicates),
@@ -48,7 +48,7 @@ export function outlookOf(
   plan: Plan,
   pending: PlanStep[] = planSteps(plan),
 ): Outlook {
-  // An election is over before the run starts, so only a lost majority means that nothing is left to interrupt.
+  // An election ends before the run starts, so a missing leader counts as unknown, not as an outage.
   const state: ClusterState = leader ? { ...observed, leader } : observed;
   const course = courseOf(pending, spec);
   const end = endState(state, course);

@@ -10,7 +10,10 @@ const reviewAgain = {
   zh: '请重新检查并确认该操作。通过 API 调用时请提供 `consent`。',
 };
 
-/** Refuses a confirmation of other facts. The code stays the finding's, which scripts rely on. */
+/**
+ * Rejects a confirmation whose facts have changed since the review. It keeps the finding's code, because scripts rely
+ * on it.
+ */
 export const factsChanged = ({ rule, message, seen }: Finding): AppError =>
   new AppError(rule, {
     en: `Nothing was deleted or changed, because the facts have changed since the review.\n${message.en}`,

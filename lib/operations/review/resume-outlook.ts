@@ -32,7 +32,7 @@ export async function predictResumeOutcome(
     ...outageFindings(cluster, outlook),
     ...(await degradedClusterFindings(runId, state, ahead, done)),
   ];
-  // They share their key, so one confirmation covers both.
+  // Both outage findings have the same key, so they are merged and confirmed once.
   const covers = outages.filter(isQuestion).flatMap((each) => each.covers ?? []);
   const outage = outages.slice(0, 1).map((first) => ({ ...first, covers }));
   return {

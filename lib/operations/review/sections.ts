@@ -2,7 +2,7 @@
 import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/finding';
 import { HAND_EDIT, type PlanSummary, type SummaryDetail, summaryLines } from '@/lib/runs/outline-view';
 
-/** The fields for the start time and the approval show these. */
+/** These findings are left out, because the fields for the start time and the approval show them. */
 const OF_CHANGE_CONTROL = ['CHANGE-FROZEN', 'CHANGE-FREEZE-AHEAD', 'CHANGE-APPROVAL-NEEDED'];
 
 /** As routine findings, these only spell out the interruption that the verdict states. */

@@ -7,7 +7,9 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import type { ClusterState } from '@/lib/state/types';
 
-/** Quotes a leader whose list of nodes says nothing. That is a question only before a stop, so it never blocks a start. */
+/**
+ * Reports that Deck cannot use the leader's list of nodes. Only a plan that stops nodes needs a confirmation for it.
+ */
 export function unknownMemberFindings({ untold }: ClusterState, plan: Plan): Finding[] {
   if (!untold) return [];
   const check = 'members';

@@ -8,7 +8,7 @@ import type { Finding } from '@/lib/core/finding';
 import { sameVersion } from '@/lib/core/lint/version';
 import { serverVersionOf, waiversOf } from '@/lib/runs/waivers';
 
-/** A waiver is for one version, and the last report may precede an unfinished upgrade, or one without Deck. */
+/** A waiver applies to one version. An upgrade may have changed that since the last check, so Deck asks the servers. */
 export async function refreshVersion(cluster: ResolvedCluster): Promise<void> {
   const versions = await Promise.all(controllersOf(cluster).map((node) => versionOf(node).catch(() => '')));
   const known = await serverVersionOf(cluster.id);

@@ -17,9 +17,9 @@ export const isWholeCluster = (
 ): boolean => (!aliases || spec.nodes.length === 1) && verb !== 'rolling-restart';
 
 export interface OperateOptions {
-  /** Without it, Deck asks the controllers now. */
+  /** What the review has seen. Without it, Deck asks the controllers again. */
   context?: ReviewContext;
-  /** It is saved before the nodes start. */
+  /** The new cluster.cfg, if the run saves one before the nodes start. */
   clusterCfg?: string | undefined;
 }
 
@@ -31,7 +31,7 @@ export async function gatherOperateFacts(
 ): Promise<OperateFacts> {
   const { id, spec } = cluster;
   const mayRemount = cluster.containerized && verb !== 'stop' && (verb !== 'restart' || aliases);
-  // A host that is still entering may have nodes left to stop.
+  // A host that is still entering maintenance may have running nodes, so a stop includes it.
   const maintained = (await hostsInMaintenance(id)).filter((host) =>
     verb === 'stop' ? host.phase === 'down' : keepsDown(host),
   );

@@ -91,12 +91,12 @@ function startRefusals({ verb, opCase, context, nodes, agents }: Scope): Finding
   ];
 }
 
-/** Returns what the gates of a rolling restart would wait for. A controller that is down passes no gate itself. */
+/** Returns what the gates of a rolling restart would wait for. A controller that is down is started without a gate. */
 function gateFindings({ verb, opCase: { facts, state }, context, nodes }: Scope): Finding[] {
   const controllers = controllersOf(context);
   const down = controllers.filter(({ alias }) => !facts.controllersUp.includes(alias));
   const isGated = nodes.some((node) => !down.some(({ alias }) => alias === node.alias));
-  // This has its own blocker.
+  // `startRefusals` reports a missing leader.
   const lacksLeader = !facts.leader && !hasMajority(facts.controllersUp.length, controllers.length);
   if (verb !== 'rolling-restart' || !isGated || lacksLeader) return [];
   const cannotTell = cannotTellGateFindings(facts);

@@ -83,7 +83,7 @@ export function scopeOf(verb: OperateVerb, opCase: OperateCase): Scope {
   };
 }
 
-/** Data that is unavailable during the operation. */
+/** Returns the chunks whose last replica is on a node that stops. They are unavailable during the operation. */
 export function lastReplicaChunks({ verb, opCase, nodes }: Scope): OperateFacts['lone'] {
   const { lone } = opCase.facts;
   return verb !== 'start' && lone && lone.count > 0 && ofRole(nodes, 'datanode').length > 0
@@ -91,7 +91,7 @@ export function lastReplicaChunks({ verb, opCase, nodes }: Scope): OperateFacts[
     : undefined;
 }
 
-/** It restarts only failed nodes, so any data that has no other replica is unavailable already. */
+/** Returns whether only failed nodes restart. Then any data that has no other replica is unavailable already. */
 export const repairsDataNodes = ({ verb, opCase, nodes }: Scope): boolean =>
   verb === 'restart' &&
   ofRole(nodes, 'datanode').length > 0 &&

@@ -19,7 +19,7 @@ import type { ClusterState } from '@/lib/state/types';
 
 const HOSTS_AT_ONCE = 20;
 
-/** The start's own checks report a host that cannot be asked. */
+/** An unreachable host counts as not held, because the start's own checks report it. */
 const isHeld = ({ hostId, dir }: ResolvedInstallation): Promise<boolean> =>
   onHost(hostId, (conn) => hasHold({ conn, signal: AbortSignal.timeout(CHECK_MS) }, dir)).catch(
     (error: unknown) => {

@@ -34,7 +34,10 @@ function hostsInOrder({ installations }: Installed, { nodes: seen = [], leader }
   );
 }
 
-/** Returns what the gates of a replanned rolling upgrade would wait for. A host without running nodes passes no gate. Pure. */
+/**
+ * Returns what the gates of a replanned rolling upgrade would wait for. A host without running nodes skips its gate.
+ * Pure.
+ */
 export function replanFindings(cluster: Installed, seen: Seen): Finding[] {
   const hosts = hostsInOrder(cluster, seen);
   const firstGate = hosts.findIndex(({ nodes, stopped }) => stopped.length < nodes.length);

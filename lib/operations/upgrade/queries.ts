@@ -139,7 +139,7 @@ export async function requireNoneOpen(clusterId: string, tx: Pick<Tx, 'upgrade'>
   });
 }
 
-/** A failure before the new version's first start says nothing about its package. */
+/** Returns the error only if the new version was started, because an earlier failure is not the package's fault. */
 async function failureOf(upgrade: Upgrade | undefined): Promise<RunView['error']> {
   const run = upgrade && (await runsOf(upgrade)).run;
   const wasStarted = run?.stages.some(

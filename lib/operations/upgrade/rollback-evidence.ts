@@ -37,7 +37,7 @@ export const messages: Partial<Record<Evidence, Text>> = {
   },
 };
 
-/** “No data is lost” holds only while nobody writes, so this stands beside it. */
+/** Shown with “No data is lost”, which is true only while no client writes. */
 export const stopWriters: Text = {
   en: 'First stop all clients that write. If Deck finds new rows, the run halts.',
   zh: '请先停止所有写入数据的客户端。若发现新写入的数据，任务会中止。',

@@ -77,13 +77,16 @@ export async function degradedClusterFindings(
   for (const { steps } of downtimes) {
     const leaving = steps.flatMap((step) => effectsOf(step).stops);
     for (const { alias } of missingForStop(state, expected, leaving)) missing.add(alias);
-    // Their own round brings them back.
+    // This round restarts these nodes, so later rounds do not count them as missing.
     expected = expected.filter((alias) => !leaving.includes(alias));
   }
   return openFindings(runId, missing.size > 0 ? [degradedClusterFinding([...missing])] : []);
 }
 
-/** Observes the cluster afresh. Throws OPERATE-OUTAGE or OPERATE-AGENT-DOWN if the stop relies on nodes that no longer serve. */
+/**
+ * Checks the cluster again. Throws OPERATE-OUTAGE or OPERATE-AGENT-DOWN if the stop relies on nodes that no longer
+ * serve.
+ */
 export async function recheckBeforeStop(
   ctx: ActionContext,
   plan: Plan,
@@ -96,7 +99,7 @@ export async function recheckBeforeStop(
   const isDecided = async (): Promise<true | undefined> => {
     const isFirst = open.length === 0;
     const state = await freshState(cluster);
-    // A run that an older Deck stored has no such list, so its first look stands in for the review.
+    // A run that an older Deck stored has no such list, so this first check takes the review's place.
     if (!(await observation(ctx.runId, REVIEWED)))
       await saveObservation(ctx.runId, REVIEWED, servingIn(state));
     open = [

@@ -48,7 +48,7 @@ interface OpenRound {
   starts: PlanStep[];
   /** Of the whole run. */
   begun: PlanStep[];
-  /** The steps that undo its holds. A hold that it found in place guards an earlier run's change. */
+  /** The steps that undo its holds. A hold that existed before stays, because it protects an earlier run's change. */
   releases: PlanStep[];
 }
 
@@ -149,7 +149,7 @@ export async function restartStoppedNodes(ctx: HookContext, plan: Plan): Promise
     ctx.log(toAppError(error).text, 'err');
     return down.length > 0 ? failedNote(down) : undefined;
   } finally {
-    // A node that is down in a later attempt may have been stopped by a user.
+    // Forget the stopped nodes, because a user may stop them on purpose before the next attempt.
     await saveObservation(ctx.runId, nameOf(round.gate), {});
   }
 }

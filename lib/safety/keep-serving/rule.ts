@@ -24,12 +24,12 @@ export const keepServingRule: SafetyRule = {
         if (!downtime) return [];
         const { gate, steps } = downtime;
         const run = async (ctx: ActionContext, done: PlanStep[]): Promise<void> => {
-          // Outside a round, nothing would bring back the nodes that have already stopped.
+          // Outside a round, only the first stop is checked. Halting later would leave the stopped nodes down.
           if (!gate && steps.some((each) => done.includes(each) && effectsOf(each).stops.length > 0)) return;
           await recheckBeforeStop(ctx, plan, downtime, done);
           if (gate) await noteStopping(ctx, gate);
         };
-        // So there it is listed only for the first stop.
+        // For the same reason, a dry run lists the check only for the first stop outside a round.
         const isFirst = step === steps.find((each) => effectsOf(each).stops.length > 0);
         return [{ title: gate || isFirst ? STILL_SERVE : null, run }];
       },

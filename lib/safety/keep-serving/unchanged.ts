@@ -15,7 +15,7 @@ import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 import { effectiveSettings, type Sources } from '../next-start/sources';
 
-/** The guards let these changes pass once they are accepted, but the user accepted them for the planned start. */
+/** The user accepted these changes only for the planned start, so they still prevent a start after a failure. */
 const CHANGES = /^(START-(DATA-\w+|LINK-MISSING|OTHER-BINARY)|CONTAINER-(IMAGE|SETTINGS))$/;
 
 async function hasAcceptedChange(runId: string, node: NodeArgs): Promise<boolean> {

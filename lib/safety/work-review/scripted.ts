@@ -1,4 +1,4 @@
-// Tells the work that a start-up script brings back from work that was made by hand. Pure.
+// Distinguishes streams that a start-up script recreates from those that were created by hand. Pure.
 import type { ListedItem } from '@/lib/cluster/workloads/items';
 import { argumentOf } from '@/lib/inventory/plugins/script-loads';
 
@@ -59,7 +59,7 @@ export function withScript(alias: string, item: ListedItem, tokens: string[]): L
     const [publisher, ...topic] = name.split('/');
     const call = subscriptionIn(tokens, topic);
     if (!call) return unnamed;
-    // A node publishes nothing while it is down.
+    // A subscription to the node's own table misses no rows, because the node publishes nothing while it is down.
     const isGapless =
       publisher === alias || call.offset === '0' || (fate === 'resumable' && call.offset === '-2');
     return { ...item, fate: isGapless ? 'scripted' : 'scripted-gap' };

@@ -21,7 +21,7 @@ interface Edit {
   others: string[];
 }
 
-/** An older server may know only the old name, so a new line spells it like the line that it comes from. */
+/** An older server may know only a parameter's old name, so the new line keeps the source's spelling. */
 const spelling = (name: string, { entry }: NodeSetting): string =>
   entry?.key.slice(entry.key.indexOf('.') + 1).trim() ?? name;
 

@@ -6,7 +6,10 @@ import { AppError } from '@/lib/core/errors';
 import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 
-/** Missing files are left to the comparison. Links may lead to other file systems, so one file of each is flushed. */
+/**
+ * Missing files are skipped, because the later comparison reports them. Links may lead to other file systems, so one
+ * file of each is flushed.
+ */
 const flushCommand = (dir: string, folder: string): string =>
   [
     'set -e',

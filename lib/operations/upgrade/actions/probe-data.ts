@@ -19,7 +19,7 @@ import { ProbeDataArgs } from '../args';
 const ASK_MS = 20_000;
 const ROWS = 8;
 
-/** A variable cannot have the name of a user's shared table, so Deck's start with `deck`. */
+/** The variables start with `deck`, because a name that a user's shared table has would fail. */
 export function writeScript(database: string): string {
   return [
     `deckPath = "${database}"`,
@@ -41,7 +41,7 @@ async function writeAndRead(session: DdbSession, database: string): Promise<void
 const drop = (session: DdbSession, path: string): Promise<unknown> =>
   session.run(`if (existsDatabase("${path}")) { dropDatabase("${path}") }`, { timeoutMs: ASK_MS });
 
-/** What could not be read before the upgrade says nothing about the new version. */
+/** Reads only tables that were readable before the upgrade, so that an old fault is not blamed on the new version. */
 async function readOld(
   ctx: ActionContext,
   session: DdbSession,

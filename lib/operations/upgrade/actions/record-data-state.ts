@@ -115,7 +115,7 @@ export const recordUpgrade: Action<RecordUpgradeArgs> = {
   }),
   async apply(ctx, args) {
     const { recordPutBack, recordState } = await import('../record');
-    // The cluster is back already, so a missing revision must not keep its upgrade open.
+    // The rollback itself has succeeded, so a failure to record the revision is only logged.
     if (args.state === 'rolled-back')
       await recordPutBack(ctx.runId, args.upgradeId).catch((error: unknown) => {
         const { en, zh } = toAppError(error).text;

@@ -54,7 +54,7 @@ export async function replaceImage(ctx: HostContext, args: NewProgramsArgs, proj
   await requireStopped(ctx, args);
   const marker = await ownMarkerIn(ctx, dir, args);
   await runLong(ctx, shell`mkdir -p ${newPathsOf(dir).root}`, 'make room');
-  // A rollback returns to what ran, whatever `.env` says by now.
+  // Record the image that the container really ran, because `.env` may name another and a rollback needs this one.
   const [ran] = await containersOf(ctx, args, project);
   if (marker)
     await keepRecord(ctx, args, marker, ran?.imageId ? { image: ran.image, binarySha256: ran.imageId } : {});

@@ -9,7 +9,10 @@ import { licenceChecks } from './licence';
 import { packageChecks } from './package';
 import { type RollingFacts, rollingChecks } from './rolling';
 
-/** The hosts' markers have the package's name. All other checks are about the version that really runs. */
+/**
+ * Uses the version that the servers report, which can differ from the package's name. Only `hostChecks` needs the
+ * name.
+ */
 function asReported(facts: UpgradeFacts): UpgradeFacts {
   const { from, reported, nodes } = facts;
   const isAsNamed = nodes.some(({ version }) => version === from.version);

@@ -41,7 +41,7 @@ export async function gatherEdits(
   const installed = await db().package.findMany({ where, select: { id: true, source: true, url: true } });
   const upload = installed.find(({ source }) => source === 'upload');
   const registeredUrl = installed.find((each) => each.url)?.url;
-  // Only hosts that download the new package are known to reach a server that has the old one.
+  // Hosts that download the new package can reach that server, so Deck expects the old package beside it.
   const oldName = to.fileName.replace(versionName(to), versionName(from));
   const url = to.url?.endsWith(to.fileName) && to.url.slice(0, -to.fileName.length) + oldName;
   const find = async (at: ResolvedInstallation): Promise<EditedFiles[]> => {

@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/finding';
-import { predates } from '@/lib/core/lint/version';
+import { compareVersions, predates } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
-import { buildFits, compareVersions, JIT_IN_ABI_SINCE, versionName } from '@/lib/inventory/packages/name';
+import { buildFits, JIT_IN_ABI_SINCE, versionName } from '@/lib/inventory/packages/name';
 import { type Compatibility, compatibilityOf, ratedPart } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';
@@ -97,7 +97,7 @@ function unknownLevel({ from, to }: UpgradeFacts, { sources }: Compatibility): F
 
 function knownLevel(compatibility: Compatibility): Finding[] {
   const { level: found, isComplete, sources } = compatibility;
-  // A step that Deck does not know could rule out the rollback that a higher level promises.
+  // A release that the catalogue lacks may have a lower level, so a level above 2 is shown only if all are known.
   if (found === null || (found > 2 && !isComplete)) return [];
   const seen = sources.join('\n');
   const part = ratedPart(compatibility);

@@ -91,7 +91,7 @@ function linesOf(states: Decided[]): string[] {
 }
 
 function questions(unsure: Decided[], { nodes, to }: PluginFacts): Finding[] {
-  // A container's files are never read, so there the node's own answer has to do.
+  // Deck does not read a container's files, so it relies on the node's list of loaded plugins there.
   const unread = nodes.filter(({ files, loaded }) => !files && !(loaded && to.image));
   const lines = [...linesOf(unsure), ...(unread.length > 0 ? [`?: ${aliasesOf(unread)}`] : [])];
   if (lines.length === 0) return [];

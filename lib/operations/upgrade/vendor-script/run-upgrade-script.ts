@@ -80,7 +80,10 @@ async function runScript(ctx: HostContext, args: UpgradeScriptArgs): Promise<voi
   if (failure) throw failure;
 }
 
-/** Among a server's data, the backup takes only what the package will overwrite. Online, that is not known in time. */
+/**
+ * If data is stored among the binaries, the backup takes only what the package overwrites. In online mode the package
+ * arrives too late to know that.
+ */
 async function onlineFindings(base: PreflightContext, args: UpgradeScriptArgs): Promise<Finding[]> {
   if (args.mode !== 'online') return [];
   const ctx = await hostOf(base);
