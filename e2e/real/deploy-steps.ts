@@ -2,10 +2,10 @@ import { checkCompatibility, storedRehearsal } from '@/lib/cluster/compatibility
 import { describeDifference } from '@/lib/cluster/compatibility/report';
 import { configView } from '@/lib/cluster/revisions/view';
 import { setEntry } from '@/lib/core/config/edit';
+import { compareVersions } from '@/lib/core/lint/version';
 import { configFileOf, runsQueries } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { addLicence } from '@/lib/inventory/licences/licences';
-import { compareVersions } from '@/lib/inventory/packages/name';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { OPTION_NAMES } from '@/lib/operations/deploy/options/schema';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';

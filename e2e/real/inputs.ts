@@ -1,13 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { compareVersions } from '@/lib/core/lint/version';
 import { parseLicence } from '@/lib/inventory/licences/parse';
 import { inspectPackage } from '@/lib/inventory/packages/inspect';
-import {
-  buildFits,
-  compareVersions,
-  type PackageName,
-  parsePackageName,
-} from '@/lib/inventory/packages/name';
+import { buildFits, type PackageName, parsePackageName } from '@/lib/inventory/packages/name';
 import { withZip } from '@/lib/inventory/packages/zip-entries';
 import type { Files } from './command.mjs';
 

@@ -1,16 +1,18 @@
-/** Returns whether version `a` is lower than `b`, compared number by number (`2.00.9.4` < `2.00.11`). */
-export function below(a: string, b: string): boolean {
+/** Compares versions number by number (`2.00.9.4` < `2.00.11`), for use with `sort`. DolphinDB's are not semver. */
+export function compareVersions(a: string, b: string): number {
   const left = numbers(a);
   const right = numbers(b);
   for (let index = 0; index < Math.max(left.length, right.length); index++) {
     const difference = (left[index] ?? 0) - (right[index] ?? 0);
-    if (difference !== 0) return difference < 0;
+    if (difference !== 0) return difference;
   }
-  return false;
+  return 0;
 }
 
+export const below = (a: string, b: string): boolean => compareVersions(a, b) < 0;
+
 /** `3.00.2` and `3.00.2.0` are the same version, and `3.00.2.1` is another. */
-export const sameVersion = (a: string, b: string): boolean => !below(a, b) && !below(b, a);
+export const sameVersion = (a: string, b: string): boolean => compareVersions(a, b) === 0;
 
 /** Returns the first dotted number in a server's version text that is not a date. Empty if there is none. */
 export const versionNumberIn = (text: string): string => /(?<![\d.])\d{1,2}(?:\.\d+)+/.exec(text)?.[0] ?? '';

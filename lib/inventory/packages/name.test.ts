@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { compareVersions } from '@/lib/core/lint/version';
 import {
-  compareVersions,
   isVersion,
   type PackageName,
   packageFileName,

@@ -1,4 +1,5 @@
 import { AppError } from '@/lib/core/errors';
+import { compareVersions } from '@/lib/core/lint/version';
 
 export type PackageArch = 'x86_64' | 'aarch64';
 export type PackageVariant = 'ABI' | 'JIT';
@@ -24,17 +25,6 @@ const platform: Record<PackageArch, string> = { x86_64: 'Linux64', aarch64: 'ARM
 /** True for `<major>.<two digits>.<n>[.<patch>]` in the 1.30, 2.00 and 3.00 lines. */
 export function isVersion(text: string): boolean {
   return versionOnly.test(text);
-}
-
-/** Compares versions number by number, for use with `sort`. A patch build comes after the version without one. */
-export function compareVersions(a: string, b: string): number {
-  const left = a.split('.').map(Number);
-  const right = b.split('.').map(Number);
-  for (let i = 0; i < Math.max(left.length, right.length); i++) {
-    const difference = (left[i] ?? 0) - (right[i] ?? 0);
-    if (difference !== 0) return difference;
-  }
-  return 0;
 }
 
 /** Returns the version line, e.g. `2.00`. Upgrades stay within it unless the administrator chooses a new one. */

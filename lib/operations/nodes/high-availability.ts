@@ -1,11 +1,12 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/finding';
+import { compareVersions } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { nodesOf } from '@/lib/core/topology/nodes';
-import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
+import { versionLine } from '@/lib/inventory/packages/name';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { db } from '@/lib/platform/db/client';
 import { isRehearsed } from './unfinished-change';

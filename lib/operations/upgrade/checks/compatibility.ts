@@ -1,5 +1,6 @@
+import { compareVersions } from '@/lib/core/lint/version';
 import type { Text } from '@/lib/core/text';
-import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
+import { versionLine } from '@/lib/inventory/packages/name';
 import catalogue from './compatibility.json';
 
 /** DolphinDB's compatibility levels. Rollback needs a safe shutdown at 1 and 2, a metadata backup at 3 and 4, and nothing at 5. Levels 4 and 5 allow rolling upgrades. */

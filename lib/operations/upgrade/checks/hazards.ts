@@ -1,9 +1,10 @@
 import type { Finding } from '@/lib/core/finding';
 import { hasShutdownBug, isLanCluster, shutdownBugFixedIn } from '@/lib/core/lint/shutdown-bug';
+import { compareVersions } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
+import { versionLine } from '@/lib/inventory/packages/name';
 import { NEW_HA_STREAMING } from '@/lib/operations/metadata-backup/rewind-findings';
 import { hasArrived, isOrcaOnByDefault, ORCA_OFF } from '@/lib/protocols/dolphindb/releases';
 import type { HazardSettings, UpgradeFacts } from './facts';
