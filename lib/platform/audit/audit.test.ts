@@ -31,6 +31,10 @@ test('exported times include the UTC offset, days start in the user’s time zon
   // Daylight saving time starts in Berlin on this day.
   expect(new Date(dayBegins('2026-03-29', 'Europe/Berlin')).toISOString()).toBe('2026-03-28T23:00:00.000Z');
   expect(new Date(dayBegins('2026-03-30', 'Europe/Berlin')).toISOString()).toBe('2026-03-29T22:00:00.000Z');
+  // Santiago skips midnight on this day.
+  expect(zoned(dayBegins('2026-09-06', 'America/Santiago'), 'America/Santiago')).toBe(
+    '2026-09-06 01:00:00 -03:00',
+  );
   expect(['=1+1', '-2', '@x', 'a=1'].map(noFormula)).toEqual(["'=1+1", "'-2", "'@x", 'a=1']);
 });
 
