@@ -1,10 +1,11 @@
+import pRetry from 'p-retry';
 import { priceCall, priceScript } from './costs';
 import { isDdbError } from './errors';
 import { graceOf } from './overdue';
 import { type CallOptions, type DdbArg, DEFAULT_TIMEOUT_MS } from './session';
 import { isListedOnline } from './signs-of-life';
 
-const ATTEMPTS = 3;
+const RETRIES = 2;
 /** A query with a longer limit is too heavy to run twice at once. */
 export const HEAVY_MS = 120_000;
 const READING_FUNCTION =
@@ -33,12 +34,11 @@ export function isRepeatable(
  * Repeats `work` after a timeout. It must open its own session, and be harmless to repeat while the node is still
  * running the earlier attempt.
  */
-export async function retryTimedOut<T>(work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await work();
-    } catch (error) {
-      if (attempt === ATTEMPTS || signal?.aborted || !isWorthRetrying(error)) throw error;
-    }
-  }
+export function retryTimedOut<T>(work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  // Given the signal, p-retry would discard the result or the error of work that ends after a cancel.
+  return pRetry(work, {
+    retries: RETRIES,
+    minTimeout: 0,
+    shouldRetry: ({ error }) => !signal?.aborted && isWorthRetrying(error),
+  });
 }

@@ -44,6 +44,7 @@ export async function dial(
   if (silent) throw silent;
   const privateKey = await keyOf(target, options);
   const deadline = performance.now() + options.timeoutMs;
+  // p-retry would try once more at the deadline, and report a timeout instead of the dropped connection.
   for (let attempt = 1; ; attempt++) {
     try {
       return await dialOnce(target, { ...options, deadline, checkKey, privateKey });

@@ -100,6 +100,7 @@ export class S3Client {
   async send(call: S3Request): Promise<S3Response> {
     const delays = [...this.retryMs];
     const busyDelays = [...delays, ...delays.slice(-1).flatMap((last) => Array<number>(10).fill(4 * last))];
+    // Errors and overload each have their own pauses and count, and p-retry has only one of each.
     for (let isRepeat = false; ; isRepeat = true) {
       try {
         return await this.window.run(() => this.attempt(call, isRepeat));

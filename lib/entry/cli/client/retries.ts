@@ -34,6 +34,7 @@ export class Retries {
   /** Sends a request that is safe to repeat. One that `isSlow` is repeated only to outlast an outage. */
   async run<T>(send: () => Promise<T>, isSlow = false): Promise<T> {
     const quick = isSlow ? [] : [...QUICK_DELAYS_MS];
+    // p-retry has one backoff per call, but an outage has its own pause and a limit that all requests share.
     for (;;) {
       try {
         const answer = await send();
