@@ -1,4 +1,5 @@
 import 'server-only';
+import pMap from 'p-map';
 import { currentAnswers } from '@/lib/core/async/answers';
 import { closeAfter } from '@/lib/core/async/closing';
 import { untilAborted } from '@/lib/core/async/until-aborted';
@@ -162,12 +163,7 @@ export async function checkHosts(
   hostIds: string[],
   planned?: PlannedUse,
 ): Promise<{ reached: number; failed: number }> {
-  const queue = [...hostIds];
-  const results: boolean[] = [];
-  const worker = async () => {
-    for (let id = queue.shift(); id; id = queue.shift()) results.push(await checkHost(id, planned));
-  };
-  await Promise.all(Array.from({ length: Math.min(atOnce, hostIds.length) }, worker));
+  const results = await pMap(hostIds, (id) => checkHost(id, planned), { concurrency: atOnce });
   const reached = results.filter(Boolean).length;
   return { reached, failed: results.length - reached };
 }
