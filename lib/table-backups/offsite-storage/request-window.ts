@@ -1,27 +1,27 @@
+import PQueue from 'p-queue';
+
 /** Limits the number of requests in flight. It narrows when the storage is overloaded, and widens again slowly. */
 export class RequestWindow {
+  private readonly queue: PQueue;
   private width: number;
-  private running = 0;
-  private readonly waiting: (() => void)[] = [];
 
   constructor(private readonly widest: number) {
     this.width = widest;
+    this.queue = new PQueue({ concurrency: widest });
   }
 
   narrow(): void {
-    this.width = Math.max(1, this.width / 2);
+    this.resize(this.width / 2);
   }
 
   async run<T>(request: () => Promise<T>): Promise<T> {
-    while (this.running + 1 > this.width) await new Promise<void>((wake) => this.waiting.push(wake));
-    this.running++;
-    try {
-      const result = await request();
-      this.width = Math.min(this.widest, this.width + 0.05);
-      return result;
-    } finally {
-      this.running--;
-      for (const wake of this.waiting.splice(0)) wake();
-    }
+    const result = await this.queue.add(request);
+    this.resize(this.width + 0.05);
+    return result;
+  }
+
+  private resize(width: number): void {
+    this.width = Math.max(1, Math.min(this.widest, width));
+    this.queue.concurrency = Math.floor(this.width);
   }
 }
