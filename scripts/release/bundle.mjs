@@ -15,6 +15,8 @@ const shared = {
   outExtension: { '.js': '.mjs' },
   // libsql is native. No command handles Next requests.
   external: ['libsql', 'next', 'pg-native'],
+  // Its main file hides its imports from bundlers.
+  alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
   banner: {
     js: "import { createRequire as deckRequire } from 'node:module'; const require = deckRequire(import.meta.url);",
   },

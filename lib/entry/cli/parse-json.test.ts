@@ -8,7 +8,7 @@ test.each([
   ['[1,\n]', 1, 'remove the comma before the closing bracket'],
   ['{\n// hunter2\n}', 2, 'JSON does not allow comments'],
   ['{\n# hunter2\n}', 2, 'JSON does not allow comments'],
-  ['{\n"a": hunter2}', 2, 'a name or a value is invalid; names and text need double quotes'],
+  ['{\n"a": hunter！2}', 2, 'a name or a value is invalid; names and text need double quotes'],
   ['{\n"a": }', 2, 'a value is missing or invalid; text needs double quotes'],
   ['{\n1: 2}', 2, 'a name in double quotes is missing'],
   ['{\n"a" "hunter2"}', 2, 'a colon is missing after the name'],
