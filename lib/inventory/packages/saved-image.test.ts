@@ -13,7 +13,9 @@ function entry(name: string, content: Buffer): Buffer {
   header.write(name, 0);
   header.write(`${content.length.toString(8).padStart(11, '0')}\0`, 124);
   header.write('0', 156);
-  header.write('ustar', 257);
+  header.write('ustar\u000000', 257);
+  const checksum = header.fill(' ', 148, 156).reduce((sum, byte) => sum + byte, 0);
+  header.write(`${checksum.toString(8).padStart(6, '0')}\0`, 148);
   return Buffer.concat([header, content, Buffer.alloc((512 - (content.length % 512)) % 512)]);
 }
 

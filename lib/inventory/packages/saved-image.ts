@@ -1,13 +1,14 @@
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
-import type { Readable } from 'node:stream';
+import { pipeline } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { createGunzip } from 'node:zlib';
+import { type Extract, extract } from 'tar-stream';
 import { z } from 'zod';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { type ImageName, parseImageName } from './image-name';
 import type { PackageArch } from './name';
 
-const BLOCK = 512;
 /** An image's manifests and config take a few kilobytes; its layers are larger than this. */
 const SMALL = 1_000_000;
 const MAX_FILES = 2000;
@@ -21,42 +22,25 @@ const ARCHITECTURES: Record<string, PackageArch> = { amd64: 'x86_64', arm64: 'aa
 /** Returns whether the file name indicates an image written by `docker save`. */
 export const isSavedImage = (fileName: string): boolean => /\.(tar|tar\.gz|tgz)$/i.test(fileName);
 
-async function bytesOf(path: string): Promise<Readable> {
+async function entriesOf(path: string): Promise<Extract> {
   const file = await open(path, 'r');
-  const { buffer } = await file.read(Buffer.alloc(2), 0, 2, 0).finally(() => file.close());
-  const stream = createReadStream(path);
-  return buffer.readUInt16BE() === 0x1f8b ? stream.pipe(createGunzip()) : stream;
-}
-
-function headerOf(block: Buffer): { name: string; size: number; isFile: boolean } {
-  const text = (from: number, to: number) => block.toString('latin1', from, to).replace(/[\0 ].*$/s, '');
-  const isEnd = block.subarray(0, BLOCK).every((byte) => byte === 0);
-  if (!isEnd && text(257, 262) !== 'ustar') throw new Error('not a tar archive');
-  // Sizes that octal digits cannot hold are binary numbers, marked by the first bit.
-  const isLarge = ((block[124] ?? 0) & 0x80) !== 0;
-  const size = isLarge ? block.readUIntBE(130, 6) : Number.parseInt(text(124, 136) || '0', 8);
-  return { name: text(0, 100), size, isFile: ['', '0'].includes(text(156, 157)) && !isEnd };
+  const start = await file.read(Buffer.alloc(2), 0, 2, 0).finally(() => file.close());
+  const gunzip = start.buffer.readUInt16BE() === 0x1f8b ? [createGunzip()] : [];
+  const entries = extract();
+  // Reading the entries throws the error of any of these streams.
+  pipeline([createReadStream(path), ...gunzip, entries as unknown as NodeJS.WritableStream], () => {});
+  return entries;
 }
 
 /** Returns the small files of a tar archive by their names, without holding the large ones in memory. */
 async function smallFiles(path: string): Promise<Map<string, Buffer>> {
   const found = new Map<string, Buffer>();
-  let rest = Buffer.alloc(0);
-  let toPass = 0;
-  for await (const chunk of (await bytesOf(path)) as AsyncIterable<Buffer>) {
-    const passed = Math.min(toPass, chunk.length);
-    toPass -= passed;
-    rest = Buffer.concat([rest, chunk.subarray(passed)]);
-    while (rest.length >= BLOCK) {
-      const { name, size, isFile } = headerOf(rest);
-      if (isFile && OF_PACKAGE.test(name)) throw repacked(name);
-      const end = BLOCK + Math.ceil(size / BLOCK) * BLOCK;
-      if (size <= SMALL && rest.length < end) break;
-      if (size <= SMALL && isFile) found.set(name, Buffer.from(rest.subarray(BLOCK, BLOCK + size)));
-      if (found.size > MAX_FILES) throw new Error('too many files for an image');
-      toPass = Math.max(0, end - rest.length);
-      rest = rest.subarray(end);
-    }
+  for await (const entry of await entriesOf(path)) {
+    const { name, size, type } = entry.header;
+    if (type === 'file' && OF_PACKAGE.test(name)) throw repacked(name);
+    if (type === 'file' && size <= SMALL) found.set(name, await buffer(entry));
+    else entry.resume();
+    if (found.size > MAX_FILES) throw new Error('too many files for an image');
   }
   return found;
 }
@@ -105,6 +89,7 @@ export async function inspectImage(path: string): Promise<ImageFacts> {
     return { name, arch, ...parseImageName(name) };
   } catch (error) {
     if (isAppError(error)) throw error;
-    throw noImage(error instanceof Error ? error.message : String(error));
+    const seen = error instanceof Error ? error.message : String(error);
+    throw noImage(seen.startsWith('Invalid tar header') ? 'not a tar archive' : seen);
   }
 }
