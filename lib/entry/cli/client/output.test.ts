@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { publicError } from '@/lib/core/http/http';
 import { Moment } from '@/lib/core/input/dates';
-import { Output } from './output';
+import { aligned, Output } from './output';
 
 test('a rejected input is explained in the user’s language, under the flag or field that gave it', () => {
   const schema = z.object({ startAt: Moment, batchSize: z.int().min(1).max(50) });
@@ -31,4 +31,9 @@ test('a step names its host, and a host without a name goes by its address', () 
   expect(step('Stop', '10.0.0.82')).toBe('Stop (10.0.0.82)');
   expect(step('Stop on 10.0.0.82', '10.0.0.82')).toBe('Stop on 10.0.0.82');
   expect(step('Stop')).toBe('Stop');
+});
+
+test('columns line up after Chinese, Korean, emoji and combining marks', () => {
+  const rows = ['节点，', '노드', '✅', 'e\u0301'].map((name) => [name, 'x']);
+  expect(aligned(rows)).toEqual(['节点，  x', '노드    x', '✅      x', 'e\u0301       x']);
 });

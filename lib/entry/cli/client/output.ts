@@ -1,3 +1,4 @@
+import widthOf from 'fast-string-width';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { givenName } from '@/lib/core/host-label';
 import { visible } from '@/lib/core/show';
@@ -16,10 +17,6 @@ const FLAG_OF: Record<string, string> = {
   accepted: 'accept',
   word: 'confirm',
 };
-
-/** Chinese characters take two columns. */
-const widthOf = (text: string): number =>
-  text.length + (text.match(/[\u2e80-\u9fff\uff00-\uff60]/g)?.length ?? 0);
 
 /** Returns rows as lines with aligned columns, and with control characters made visible. */
 export function aligned(rows: string[][]): string[] {
