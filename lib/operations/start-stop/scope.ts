@@ -31,7 +31,7 @@ export interface Scope {
   nodes: NodeArgs[];
   /** Unselected agents that are down but needed to start the selected nodes. */
   agents: NodeArgs[];
-  /** As `isWholeCluster`. */
+  /** The whole cluster stops or starts, so majority and replicas are not checked. */
   whole: boolean;
   skipped: SkippedHost[];
 }
