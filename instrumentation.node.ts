@@ -16,7 +16,7 @@ import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { finishLogins } from '@/lib/core/login-guard';
 import { deckVersion } from '@/lib/core/version';
-import { startAuditIndex } from '@/lib/entry/audit/search-index';
+import { startAuditIndex } from '@/lib/audit-search/search-index';
 import { startHealthChecks } from '@/lib/health/boot';
 import { startReports } from '@/lib/health/reports/boot';
 import { nameCookies } from '@/lib/identity/auth/session-cookie';

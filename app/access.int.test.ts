@@ -136,7 +136,7 @@ test('every page has exactly one access rule, and every other way in is public o
   const actions = execFileSync('git', ['grep', '-lE', "^\\s*'use server'", 'lib', 'components'], {
     encoding: 'utf8',
   });
-  expect(actions.trim()).toBe('lib/entry/pages/sign-in-actions.ts');
+  expect(actions.trim()).toBe('lib/page-data/sign-in-actions.ts');
   const all = [...surface.routes.keys(), ...surface.actions.keys(), ...surface.pages.keys()];
   const own = all.filter((name) => !/ \/api\/(\[name\]|v1\/\[\[\.\.\.path\]\])$/.test(name));
   expect(listed.map(([name]) => name).sort()).toEqual(own.sort());

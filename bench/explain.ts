@@ -37,7 +37,7 @@ export function benchExplain(): void {
     for (const [name, write] of Object.entries(inputs)) {
       write(file);
       const began = performance.now();
-      const args = ['--import', 'tsx', '--import', REPORT, 'lib/entry/cli/main.ts', 'explain', file];
+      const args = ['--import', 'tsx', '--import', REPORT, 'lib/cli/main.ts', 'explain', file];
       const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
       const seconds = ((performance.now() - began) / 1000).toFixed(1);
       const peak = (Number(stderr.trim().split('\n').at(-1)) * 1024) / 1e6;

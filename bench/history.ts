@@ -1,6 +1,6 @@
 import { strictEqual } from 'node:assert';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { auditPage } from '@/lib/entry/audit/entries';
+import { auditPage } from '@/lib/audit-search/entries';
 import { history } from '@/lib/monitoring/status/history';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';
 import { databaseProvider, db } from '@/lib/platform/db/client';

@@ -51,7 +51,7 @@ writeFileSync(spec, JSON.stringify({ hosts }));
 execFileSync(deck, ['render', spec, '--out', files]);
 await report('deck lint, archive', () => timeCommand([deck, 'lint', files]));
 await report('deck lint, sources', () =>
-  timeCommand([process.execPath, '--import', 'tsx', 'lib/entry/cli/main.ts', 'lint', files]),
+  timeCommand([process.execPath, '--import', 'tsx', 'lib/cli/main.ts', 'lint', files]),
 );
 await report('first page, new data directory', (run) => timeFirstPage(`data-${run}`));
 await report('first page, existing data directory', () => timeFirstPage('data-0'));

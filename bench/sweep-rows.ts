@@ -1,9 +1,9 @@
 // Prints the rows of the sweep, from the lists of the checkout in the working directory.
 import { z } from 'zod';
-import { type AnyRequest, paramsIn } from '@/lib/entry/api/request';
-import { allRequests } from '@/lib/entry/api/requests';
-import type { Command } from '@/lib/entry/cli/commands/command';
-import { commands } from '@/lib/entry/cli/commands/table';
+import { type AnyRequest, paramsIn } from '@/lib/api/request';
+import { allRequests } from '@/lib/api/requests';
+import type { Command } from '@/lib/cli/commands/command';
+import { commands } from '@/lib/cli/commands/table';
 import { operations } from '@/lib/registry/kinds';
 import { pagesOf } from './pages';
 import type { Row } from './sweep-types';

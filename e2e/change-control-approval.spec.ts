@@ -115,7 +115,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       await expect(page.getByRole('columnheader', { name: 'After' })).toBeVisible();
       // The administrator let both directory users in today, so neither can approve this.
       const command = ['approval-off', 'market-data', '--reason', 'No second user', '--data', deck.dataDir];
-      const main = await bundled('lib/entry/cli/main.ts');
+      const main = await bundled('lib/cli/main.ts');
       execFileSync(process.execPath, ['--conditions=react-server', main, ...command], {
         cwd: root,
         env: { ...process.env, ...deck.database },

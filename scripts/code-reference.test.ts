@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderManual } from '@/lib/entry/manual/render';
+import { renderManual } from '@/lib/manual/render';
 import { codeSection, remedyFaults } from './code-reference.mjs';
 
 const message = { en: 'It is down.', zh: '已停止。' };

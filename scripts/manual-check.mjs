@@ -23,7 +23,7 @@ export function languageFaults(files, served) {
       .map((file) => `${file} is missing`),
     ...[...new Set(names)]
       .filter((name) => !pages.includes(name))
-      .map((name) => `docs/${name}.md is not listed in lib/entry/manual/pages.json`),
+      .map((name) => `docs/${name}.md is not listed in lib/manual/pages.json`),
   ];
 }
 

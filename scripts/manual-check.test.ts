@@ -14,7 +14,7 @@ const check = (find, texts) => find(Object.keys(texts), (file) => texts[file]);
 test('a manual page must exist in both languages and be listed in pages.json', () => {
   expect(languageFaults([...whole, 'docs/dev/b.md'], ['a'])).toEqual([]);
   expect(languageFaults(whole.slice(0, -1), ['a'])).toEqual(['docs/zh/a.md is missing']);
-  expect(languageFaults(whole, [])).toEqual(['docs/a.md is not listed in lib/entry/manual/pages.json']);
+  expect(languageFaults(whole, [])).toEqual(['docs/a.md is not listed in lib/manual/pages.json']);
 });
 
 test('a link to a missing heading is reported', () => {

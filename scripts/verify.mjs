@@ -55,7 +55,7 @@ const CHECKS = {
   'paths in the documents': async () => missingPaths(withGenerated(), pageText).join('\n'),
   'anchors in the documents': async () => anchorFaults(withGenerated(), pageText).join('\n'),
   'manual in both languages': async () =>
-    languageFaults(withGenerated(), JSON.parse(textOf('lib/entry/manual/pages.json'))).join('\n'),
+    languageFaults(withGenerated(), JSON.parse(textOf('lib/manual/pages.json'))).join('\n'),
   'reference of codes': async () => codes().faults.join('\n'),
   'citations in comments': async () => citationFaults(withGenerated(), pageText).join('\n'),
   'lock file': async () => lockFaults(lockFile()).join('\n'),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressProblem } from '@/components/entry/shell/address-problem';
+import { addressProblem } from '@/components/shell/address-problem';
 import { shownError } from '@/components/form/use-request';
 import { gatewayError } from '@/lib/core/http/gateway-error';
 

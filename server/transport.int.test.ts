@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { hostname } from 'node:os';
 import Database from 'libsql';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { Api } from '@/lib/entry/cli/client/api';
+import { Api } from '@/lib/cli/client/api';
 import { insertFirstAdministrator } from '@/lib/identity/auth/create-user';
 import { ownState } from '@/lib/monitoring/status/own-state';
 import { db } from '@/lib/platform/db/client';

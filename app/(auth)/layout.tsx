@@ -1,9 +1,9 @@
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
-import { AddressNotice } from '@/components/entry/shell/address-notice';
-import { GuestPage } from '@/components/entry/shell/guest-page';
-import { Mark } from '@/components/entry/shell/mark';
-import { Preferences } from '@/components/entry/shell/preferences';
+import { AddressNotice } from '@/components/shell/address-notice';
+import { GuestPage } from '@/components/shell/guest-page';
+import { Mark } from '@/components/shell/mark';
+import { Preferences } from '@/components/shell/preferences';
 import { env } from '@/lib/core/env';
 import { deckVersion } from '@/lib/core/version';
 import { hostOf } from '@/server/own-origin.mjs';

@@ -5,7 +5,7 @@ import { freezeOf, rulesOf } from '@/lib/change-control/rules';
 import { rulesPath } from '@/lib/change-control/words';
 import { getT } from '@/lib/core/i18n/locale';
 import { counted } from '@/lib/core/text';
-import { openRequests } from '@/lib/entry/pages/cluster-values';
+import { openRequests } from '@/lib/page-data/cluster-values';
 
 /** Shows on every tab of a cluster that it is frozen, or that runs are waiting. */
 export async function ChangeNotice({ clusterId }: { clusterId: string }) {

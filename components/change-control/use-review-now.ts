@@ -3,7 +3,7 @@
 import { keepPreviousData, type UseQueryResult } from '@tanstack/react-query';
 import { useRequest } from '@/components/form/use-request';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
-import type { ResultOf } from '@/lib/entry/api/requests';
+import type { ResultOf } from '@/lib/api/requests';
 import { liveState } from '@/lib/health/live-state';
 
 export type Which = { clusterId: string; requestId: string };

@@ -1,13 +1,13 @@
 'use client';
 
 import { usePathname } from 'next/navigation';
-import { PageTabs } from '@/components/entry/shell/page-tabs';
+import { PageTabs } from '@/components/shell/page-tabs';
 import { StatusAge } from '@/components/monitoring/status/status-age';
 import { cx } from '@/components/ui/cx';
 import { lazily } from '@/components/ui/lazily';
 import { LinkTabs } from '@/components/ui/link-tabs';
 import { useT } from '@/lib/core/i18n/client';
-import { locate, type NavSection } from '@/lib/entry/search/locate';
+import { locate, type NavSection } from '@/lib/search/locate';
 
 const ClusterFacts = lazily(() => import('./cluster-facts'), <div className="h-6 max-lg:hidden" />);
 const LinkedDialog = lazily(() => import('./linked-dialog'));

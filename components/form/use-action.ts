@@ -6,7 +6,7 @@ import { useToast } from '@/components/ui/toast';
 import { requestPath } from '@/lib/change-control/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { InputOf, RequestName, ResultOf, SaveName } from '@/lib/entry/api/requests';
+import type { InputOf, RequestName, ResultOf, SaveName } from '@/lib/api/requests';
 import { renderChangedPage } from './outdate';
 import { post } from './requests';
 import { shownError } from './use-request';

@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import type { Outdated } from '@/components/ui/conflict';
 import { canonicalJson } from '@/lib/core/differences';
 import { versionOf } from '@/lib/core/versions';
-import type { Replaced, ResultOf, SaveName } from '@/lib/entry/api/requests';
+import type { Replaced, ResultOf, SaveName } from '@/lib/api/requests';
 import { post } from './requests';
 import type { Action, Noted } from './use-action';
 import { shownError } from './use-request';

@@ -10,7 +10,7 @@ import { rulesOf } from '@/lib/change-control/rules';
 import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { resultOfRun } from '@/lib/entry/pages/run-result';
+import { resultOfRun } from '@/lib/page-data/run-result';
 import { db } from '@/lib/platform/db/client';
 import * as preflight from '@/lib/runs/preflight';
 import { getRunView } from '@/lib/runs/queries';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import type { Answers } from '@/lib/entry/api/answers';
+import type { Answers } from '@/lib/api/answers';
 import { bundled } from '../support/bundle.ts';
 import { type Deck as Server, startDeck } from '../support/server.ts';
 
@@ -49,7 +49,7 @@ export class Deck {
   ) {}
 
   static async start(): Promise<Deck> {
-    const deck = new Deck(...(await Promise.all([startDeck(), bundled('lib/entry/cli/main.ts')])));
+    const deck = new Deck(...(await Promise.all([startDeck(), bundled('lib/cli/main.ts')])));
     const created = await deck.must(`echo correct-horse-9 | deck create-admin walker`);
     deck.token = /deck_[\w-]{43}/.exec(created)?.[0] ?? '';
     return deck;

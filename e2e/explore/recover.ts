@@ -1,5 +1,5 @@
 // Ends the faults, and follows Deck's next steps until the cluster is healthy.
-import type { Step } from '@/lib/entry/api/answers';
+import type { Step } from '@/lib/api/answers';
 import type { State } from './deck.ts';
 import { endFaults } from './faults.ts';
 import { newest } from './inputs.ts';

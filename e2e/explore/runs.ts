@@ -1,6 +1,6 @@
 // Reviews, starts and follows runs, and tells the model what the user has confirmed.
-import type { Review } from '@/lib/entry/api/requests/operation-schemas';
-import type { Run } from '@/lib/entry/api/requests/run-schemas';
+import type { Review } from '@/lib/api/requests/operation-schemas';
+import type { Run } from '@/lib/api/requests/run-schemas';
 import { Refusal } from './deck.ts';
 import { endFaults, strike } from './faults.ts';
 import { newest, resolved } from './inputs.ts';

@@ -8,7 +8,7 @@ import { AddHosts } from '@/components/inventory/hosts/add-hosts';
 import { ConnectivityCheck } from '@/components/inventory/hosts/connectivity-check';
 import { AppError } from '@/lib/core/errors';
 import { atField } from '@/lib/core/input/at-field';
-import { forBrowser } from '@/lib/entry/api/subjects';
+import { forBrowser } from '@/lib/api/subjects';
 import { expandPorts } from '@/lib/inventory/hosts/port-list';
 import { show } from './deck';
 

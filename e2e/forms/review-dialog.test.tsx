@@ -14,7 +14,7 @@ import { TextField } from '@/components/ui/field';
 import { AppError } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
 import type { Subject } from '@/lib/core/subjects';
-import { requestNamed } from '@/lib/entry/api/requests';
+import { requestNamed } from '@/lib/api/requests';
 import { type Sent, show } from './deck';
 
 const said = (en: string) => ({ en, zh: en });

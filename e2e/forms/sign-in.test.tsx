@@ -4,16 +4,16 @@ import { userEvent } from '@testing-library/user-event';
 import { UnrecognizedActionError } from 'next/dist/client/components/unrecognized-action-error';
 import { expect, test, vi } from 'vitest';
 import AuthError from '@/app/(auth)/error';
-import { AuthForm } from '@/components/entry/shell/auth-form';
+import { AuthForm } from '@/components/shell/auth-form';
 import { CodeForm } from '@/components/identity/sign-in/code-form';
 import { LdapForm } from '@/components/identity/sign-in/ldap-form';
 import { TokensPanel } from '@/components/identity/tokens/tokens-panel';
 import { AppError } from '@/lib/core/errors';
-import { secondStepAction, setupAction, signInAction } from '@/lib/entry/pages/sign-in-actions';
+import { secondStepAction, setupAction, signInAction } from '@/lib/page-data/sign-in-actions';
 import { validateLdap } from '@/lib/identity/sign-in/validate';
 import { show } from './deck';
 
-vi.mock('@/lib/entry/pages/sign-in-actions', () => ({
+vi.mock('@/lib/page-data/sign-in-actions', () => ({
   signInAction: vi.fn(),
   setupAction: vi.fn(),
   secondStepAction: vi.fn(),

@@ -8,7 +8,7 @@ import { ChangeRights } from '@/components/workspace/accounts/rights-of';
 import ExtendDialog from '@/components/workspace/data/old-data/extend-dialog';
 import { OwnAccountsPanel } from '@/components/workspace/own-accounts/own-accounts-panel';
 import { versionOf } from '@/lib/core/versions';
-import { requestNamed } from '@/lib/entry/api/requests';
+import { requestNamed } from '@/lib/api/requests';
 import { savedRights } from '@/lib/workspace/accounts/saved';
 import { type Sent, show } from './deck';
 

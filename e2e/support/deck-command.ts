@@ -17,7 +17,7 @@ type Command = (
 ) => { code: number | null; text: string; json(): ReturnType<typeof JSON.parse> };
 
 export async function commandFor(url: string, token: string): Promise<Command> {
-  const main = await bundled('lib/entry/cli/main.ts');
+  const main = await bundled('lib/cli/main.ts');
   return (line: string, ...more: string[]) => {
     const env = { ...process.env, DECK_URL: url, DECK_TOKEN: token };
     const args = ['--conditions=react-server', main, ...line.split(' '), ...more];

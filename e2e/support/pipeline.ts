@@ -38,7 +38,7 @@ export async function pipeline(page: Page, { url }: Deck) {
 
 /** The `deck` command and the API, as a script uses them. */
 export async function commandsFor(url: string, token?: string) {
-  const main = await bundled('lib/entry/cli/main.ts');
+  const main = await bundled('lib/cli/main.ts');
 
   let lastCode = 0;
   /** Expects an exit code, or kills the command when its output matches. */

@@ -13,7 +13,7 @@ export interface Listed {
 
 /** Returns every request, from a process that can load Deck's server modules. */
 export function allRequests(): Listed[] {
-  const script = `import { allRequests } from '@/lib/entry/api/requests';
+  const script = `import { allRequests } from '@/lib/api/requests';
 import { ruleOf } from '@/lib/testing/access/rules';
 const listed = ([name, each]) => ({ name, method: each.method, rule: ruleOf(each), operation: each.operation });
 process.stdout.write(JSON.stringify([...allRequests].map(listed)), () => process.exit());`;

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeEach, expect, test, vi } from 'vitest';
-import { shownEntry } from '@/lib/entry/audit/shown-entry';
+import { shownEntry } from '@/lib/audit-search/shown-entry';
 import { db } from '@/lib/platform/db/client';
 import { addUser, monday, tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
 import { outcome } from '@/lib/testing/outcome';

@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
 import type { RoleName } from '@/lib/core/roles';
-import { handleApi } from '@/lib/entry/api/handle';
+import { handleApi } from '@/lib/api/handle';
 import { db } from '@/lib/platform/db/client';
 import { addToken } from './access/api';
 import type { ClusterFixture } from './access/rules';

@@ -4,11 +4,11 @@ import type { AddressInfo } from 'node:net';
 import { Readable, Writable } from 'node:stream';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { RoleName } from '@/lib/core/roles';
-import { handleApi } from '@/lib/entry/api/handle';
-import { Api } from '@/lib/entry/cli/client/api';
-import type { Context } from '@/lib/entry/cli/client/context';
-import { Output } from '@/lib/entry/cli/client/output';
-import type { Flags } from '@/lib/entry/cli/usage';
+import { handleApi } from '@/lib/api/handle';
+import { Api } from '@/lib/cli/client/api';
+import type { Context } from '@/lib/cli/client/context';
+import { Output } from '@/lib/cli/client/output';
+import type { Flags } from '@/lib/cli/usage';
 import { createToken } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';
 

@@ -1,7 +1,7 @@
-import { Api } from '@/lib/entry/cli/client/api';
-import type { Context } from '@/lib/entry/cli/client/context';
-import { Output } from '@/lib/entry/cli/client/output';
-import type { Flags } from '@/lib/entry/cli/usage';
+import { Api } from '@/lib/cli/client/api';
+import type { Context } from '@/lib/cli/client/context';
+import { Output } from '@/lib/cli/client/output';
+import type { Flags } from '@/lib/cli/usage';
 import { recordingApi } from './recording-api';
 
 type FixedContext = Context & { stderr: string[]; posts(path: string): number };

@@ -1,7 +1,7 @@
 // What Deck's messages and manual tell users to do by hand to a cluster's files and processes.
 
-const FILES = 'lib/entry/manual/file-procedures.int.test.ts';
-const PROCESSES = 'lib/entry/manual/process-procedures.int.test.ts';
+const FILES = 'lib/manual/file-procedures.int.test.ts';
+const PROCESSES = 'lib/manual/process-procedures.int.test.ts';
 const UNITS = 'lib/safety/next-start/boot-guard.int.test.ts';
 const SIMULATOR = 'e2e/simulator/resilience.int.test.ts';
 

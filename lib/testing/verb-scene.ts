@@ -2,10 +2,10 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, vi } from 'vitest';
 import type { Text } from '@/lib/core/text';
-import type { ClientCommand, Context } from '@/lib/entry/cli/client/context';
-import { Output } from '@/lib/entry/cli/client/output';
-import { Retries } from '@/lib/entry/cli/client/retries';
-import type { Flags } from '@/lib/entry/cli/usage';
+import type { ClientCommand, Context } from '@/lib/cli/client/context';
+import { Output } from '@/lib/cli/client/output';
+import { Retries } from '@/lib/cli/client/retries';
+import type { Flags } from '@/lib/cli/usage';
 
 const { isTTY } = process.stderr;
 const wasTerminal = process.stdout.isTTY;

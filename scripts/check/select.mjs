@@ -42,7 +42,7 @@ const LAYERS = [
 /** The quick check has these beside verify and the unit tests. */
 const QUICK = /^(app\/access|e2e\/compatibility\/|e2e\/journey\.spec\.ts|scripts\/build-check\.mjs)/;
 const ALSO_ON_POSTGRESQL =
-  /^(e2e\/compatibility\/.*|lib\/(runs\/(active|engine|log|pause-request)|identity\/auth\/sign-in|alerts\/alerts|entry\/audit\/export|monitoring\/status\/history))\.int\.test\.ts$/;
+  /^(e2e\/compatibility\/.*|lib\/(runs\/(active|engine|log|pause-request)|identity\/auth\/sign-in|alerts\/alerts|audit-search\/export|monitoring\/status\/history))\.int\.test\.ts$/;
 
 /** @type {(file: string, folder: string) => boolean} */
 const isUnder = (file, folder) => folder === '' || `${file}/`.startsWith(`${folder}/`);

@@ -28,7 +28,7 @@ export async function bundleCommandLine(dist) {
   await Promise.all([
     build({
       ...shared,
-      entryPoints: ['lib/entry/cli/main.ts'],
+      entryPoints: ['lib/cli/main.ts'],
       outdir: path.join(dist, 'cli'),
       splitting: true,
     }),

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { AuthForm } from '@/components/entry/shell/auth-form';
+import { AuthForm } from '@/components/shell/auth-form';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { publicError } from '@/lib/core/http/http';
 import { withRemedies } from '@/lib/core/remedies/remedies';

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { AuthForm } from '@/components/entry/shell/auth-form';
+import { AuthForm } from '@/components/shell/auth-form';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { env } from '@/lib/core/env';

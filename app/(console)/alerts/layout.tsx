@@ -1,13 +1,13 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { RuleTextsProvider } from '@/components/alerts/rule-texts';
-import { PageTabs } from '@/components/entry/shell/page-tabs';
+import { PageTabs } from '@/components/shell/page-tabs';
 import { HostNames } from '@/components/ui/host-names';
 import { PageHeader } from '@/components/ui/panel';
 import { ruleTexts } from '@/lib/alerts/checks/present';
 import { byNodeAddress } from '@/lib/core/host-label';
 import { getT } from '@/lib/core/i18n/locale';
-import { navigation } from '@/lib/entry/search/navigation';
+import { navigation } from '@/lib/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listHosts } from '@/lib/inventory/hosts/queries';
 

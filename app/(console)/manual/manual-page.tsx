@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { Link } from '@/components/ui/link';
 import { getLocale, getT } from '@/lib/core/i18n/locale';
-import { readManual } from '@/lib/entry/manual/read';
-import { renderManual } from '@/lib/entry/manual/render';
+import { readManual } from '@/lib/manual/read';
+import { renderManual } from '@/lib/manual/render';
 import { or404 } from '../or-404';
 import './manual.css';
 

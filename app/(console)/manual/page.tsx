@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { getLocale } from '@/lib/core/i18n/locale';
-import { manualPageFor } from '@/lib/entry/manual/page-for';
+import { manualPageFor } from '@/lib/manual/page-for';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { SearchProps } from '../page-props';
 import { ManualPage } from './manual-page';

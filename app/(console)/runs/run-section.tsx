@@ -6,7 +6,7 @@ import { DroppedPartitions } from '@/components/table-backups/restore/dropped-pa
 import { HostNames } from '@/components/ui/host-names';
 import { runLayout } from '@/lib/cluster/rollout/run-layout';
 import { hasRole, type RoleName } from '@/lib/core/roles';
-import { resultOfRun } from '@/lib/entry/pages/run-result';
+import { resultOfRun } from '@/lib/page-data/run-result';
 import { hostNames } from '@/lib/inventory/hosts/names';
 import { wayBack } from '@/lib/old-data/drop/way-back';
 import { runVersions } from '@/lib/operations/upgrade/run-versions';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { PageTabs } from '@/components/entry/shell/page-tabs';
+import { PageTabs } from '@/components/shell/page-tabs';
 import { getT } from '@/lib/core/i18n/locale';
-import { navigation } from '@/lib/entry/search/navigation';
+import { navigation } from '@/lib/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function SettingsLayout({ children }: { children: ReactNode }) {

@@ -1,5 +1,5 @@
-import { handleConsole } from '@/lib/entry/api/console';
+import { handleConsole } from '@/lib/api/console';
 
-// lib/entry/api/requests.ts lists the requests.
+// lib/api/requests.ts lists the requests.
 export const GET = handleConsole;
 export const POST = handleConsole;

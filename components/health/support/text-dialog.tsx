@@ -7,7 +7,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Options, SelectField } from '@/components/ui/field';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import type { InputOf } from '@/lib/entry/api/requests';
+import type { InputOf } from '@/lib/api/requests';
 
 type Paged = 'getBundlePage' | 'getTracePage';
 

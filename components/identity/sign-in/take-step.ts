@@ -1,6 +1,6 @@
 import { unstable_isUnrecognizedActionError } from 'next/navigation';
 import { updated } from '@/lib/core/http/updated';
-import { secondStepAction } from '@/lib/entry/pages/sign-in-actions';
+import { secondStepAction } from '@/lib/page-data/sign-in-actions';
 
 /** Sends the second step of a sign-in, and returns the recovery codes of a set-up. Throws as a request does. */
 export async function takeStep(input: Parameters<typeof secondStepAction>[0]): Promise<string[]> {

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Running } from '@/components/form/use-action';
 import { shownError, useCheck, useRequest } from '@/components/form/use-request';
-import type { InputOf, RequestName, ResultOf } from '@/lib/entry/api/requests';
+import type { InputOf, RequestName, ResultOf } from '@/lib/api/requests';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
 /** Returns the current hosts. That a host has gone silent is not announced, so this also polls; a long list less often. */

@@ -1,4 +1,4 @@
-import type { InputOf } from '@/lib/entry/api/requests';
+import type { InputOf } from '@/lib/api/requests';
 import { writeCursors } from '@/lib/monitoring/logs/cursors';
 import { readMoment } from '@/lib/monitoring/logs/format';
 import { selectedNodes } from '@/lib/monitoring/logs/selection';

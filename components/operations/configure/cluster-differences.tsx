@@ -12,7 +12,7 @@ import { Table, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { roleWords } from '@/lib/core/topology/role-words';
-import type { Comparison } from '@/lib/entry/api/requests/config-compare';
+import type { Comparison } from '@/lib/api/requests/config-compare';
 import { heldLines, kindWords, lockWords, noDifferences } from '@/lib/operations/configure/compare/words';
 import { useConfig } from './config-provider';
 import { Pending } from './pending';

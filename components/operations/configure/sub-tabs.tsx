@@ -1,10 +1,10 @@
 'use client';
 
-import { PageTabs } from '@/components/entry/shell/page-tabs';
+import { PageTabs } from '@/components/shell/page-tabs';
 import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useT } from '@/lib/core/i18n/client';
-import type { NavSection } from '@/lib/entry/search/locate';
+import type { NavSection } from '@/lib/search/locate';
 import { useConfig } from './config-provider';
 
 /** The pages that edit a cluster's shared files. The first page edits all other files. */

@@ -5,7 +5,7 @@ import { shownError, useCheck } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
-import type { InputOf } from '@/lib/entry/api/requests';
+import type { InputOf } from '@/lib/api/requests';
 import { Checks, StagePanel } from './stage-panel';
 
 type Name = 'dryRunOperation' | 'dryRunRequest';

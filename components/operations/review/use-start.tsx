@@ -6,7 +6,7 @@ import { lazily } from '@/components/ui/lazily';
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { PageOutcome } from '@/lib/change-control/start';
 import { useT } from '@/lib/core/i18n/client';
-import type { InputOf } from '@/lib/entry/api/requests';
+import type { InputOf } from '@/lib/api/requests';
 import { type StartHandlers, type StartName, useOpenStarted } from './use-open-started';
 
 const ReviewDialog = lazily(() => import('./review-dialog'));

@@ -8,7 +8,7 @@ import { OpeningRow } from '@/components/ui/opening-row';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import type { ShownEntry } from '@/lib/entry/audit/shown-entry';
+import type { ShownEntry } from '@/lib/audit-search/shown-entry';
 import { outcomeTones } from './words';
 
 const NOTE = { en: 'Note', zh: '备注' };

@@ -13,7 +13,7 @@ import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { ShownJob } from '@/lib/entry/pages/background-jobs';
+import type { ShownJob } from '@/lib/page-data/background-jobs';
 
 const REFRESH_MS = 10_000;
 

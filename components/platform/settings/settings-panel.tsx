@@ -8,7 +8,7 @@ import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { InputOf, Replaced } from '@/lib/entry/api/requests';
+import type { InputOf, Replaced } from '@/lib/api/requests';
 
 type Name = 'updateGeneralSettings' | 'updateMonitoringSettings' | 'saveTwoFactorPolicy';
 

@@ -8,7 +8,7 @@ import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
-import type { ResultOf } from '@/lib/entry/api/requests';
+import type { ResultOf } from '@/lib/api/requests';
 
 type FoundPoints = ResultOf<'findRestorePoints'>;
 

@@ -14,7 +14,7 @@ import { SearchField } from '@/components/ui/search-field';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
 import type { RoleName } from '@/lib/core/roles';
-import type { RequestName } from '@/lib/entry/api/requests';
+import type { RequestName } from '@/lib/api/requests';
 import { FreeSpace } from './old-data/free-space';
 import { useTimeDatabases } from './old-data/requests';
 import { Missed } from './parts';

@@ -1,7 +1,7 @@
 import { post, read } from '@/components/form/requests';
 import { shownError } from '@/components/form/use-request';
 import type { ShownError } from '@/components/ui/error-notice';
-import type { InputOf, ResultOf } from '@/lib/entry/api/requests';
+import type { InputOf, ResultOf } from '@/lib/api/requests';
 import type { DdbValue } from '@/lib/workspace/query/as-table';
 
 /** The outcome of a script. */

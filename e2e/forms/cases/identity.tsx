@@ -1,4 +1,4 @@
-import { AuthForm } from '@/components/entry/shell/auth-form';
+import { AuthForm } from '@/components/shell/auth-form';
 import { CodeForm } from '@/components/identity/sign-in/code-form';
 import { EnrolForm } from '@/components/identity/sign-in/enrol-form';
 import { LdapForm } from '@/components/identity/sign-in/ldap-form';
@@ -25,7 +25,7 @@ export const cases: FormCase[] = [
     message: /at most 60/,
   },
   {
-    file: 'entry/shell/auth-form.tsx',
+    file: 'shell/auth-form.tsx',
     form: <AuthForm />,
     fill: { 'User name': 'li.wei' },
     at: 'Password',

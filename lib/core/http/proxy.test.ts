@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { request } from 'undici';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { service } from '@/lib/entry/cli/service';
+import { service } from '@/lib/cli/service';
 import { bypassesProxy } from './no-proxy';
 import { proxyDispatcher } from './proxy';
 

@@ -4,7 +4,7 @@ import type { Preset } from '@/lib/alerts/channels/channel-schemas';
 import { createChannel, deleteChannel } from '@/lib/alerts/channels/channels';
 import { deliverDue } from '@/lib/alerts/delivery/deliver';
 import { fullAccess } from '@/lib/core/access';
-import { auditPage } from '@/lib/entry/audit/entries';
+import { auditPage } from '@/lib/audit-search/entries';
 import { announce } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';

@@ -3,8 +3,8 @@
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
 import { isHazard } from '@/lib/core/finding';
-import { showRun } from '@/lib/entry/cli/client/lists/runs';
-import { resultOfRun } from '@/lib/entry/pages/run-result';
+import { showRun } from '@/lib/cli/client/lists/runs';
+import { resultOfRun } from '@/lib/page-data/run-result';
 import { examineWhole, review, startExamined } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import * as scratch from '@/lib/protocols/dolphindb/scratch-scheme';

@@ -4,7 +4,7 @@ import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
 import { startOperation } from '@/lib/change-control/start';
 import { tokensOf } from '@/lib/core/consent';
-import { startOperation as startFromCommand } from '@/lib/entry/cli/client/start';
+import { startOperation as startFromCommand } from '@/lib/cli/client/start';
 import { inspectCluster, storedInspection } from '@/lib/health/inspection/inspect';
 import type { Actor } from '@/lib/platform/audit/write';
 import { retentionOf } from '@/lib/protocols/dolphindb/retention';

@@ -10,7 +10,7 @@ import { listRevisions, revertTo } from '@/lib/cluster/revisions/history';
 import { refreshRestartMarks, restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
-import { handleApi } from '@/lib/entry/api/handle';
+import { handleApi } from '@/lib/api/handle';
 import { probeReadiness } from '@/lib/health/probes/readiness';
 import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { explainLog } from '@/lib/entry/cli/explain-logs';
+import { explainLog } from '@/lib/cli/explain-logs';
 import { planDeploy, planStart, planStop } from '@/lib/testing/case';
 import { runPlan } from '@/lib/testing/run-plan';
 import { addresses, deployInput, emptyHosts, sandboxHosts } from '@/lib/testing/sandbox';

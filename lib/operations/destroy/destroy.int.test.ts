@@ -7,7 +7,7 @@ import { killEverything } from '@/e2e/support/hosts';
 import { Evaluator } from '@/lib/alerts/evaluator';
 import { getCluster } from '@/lib/cluster/records/queries';
 import { isHazard } from '@/lib/core/finding';
-import { deploy } from '@/lib/entry/cli/client/deploy/main';
+import { deploy } from '@/lib/cli/client/deploy/main';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { wireSources } from '@/lib/operations/shared/sources';
 import { db } from '@/lib/platform/db/client';

@@ -16,7 +16,7 @@ import { saveRules } from '@/lib/change-control/save-rules';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { maintenance } from '@/lib/entry/cli/client/maintenance';
+import { maintenance } from '@/lib/cli/client/maintenance';
 import { healthOf } from '@/lib/health/health';
 import { runProbe, startProbes } from '@/lib/health/probes/rounds';
 import { startStatus } from '@/lib/monitoring/status/manager';

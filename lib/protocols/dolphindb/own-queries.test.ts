@@ -19,7 +19,7 @@ test.each([
 test('Deck sends no query on a stored table without its mark', () => {
   // What follows `from` is a server function such as getChunksMeta(), or is listed here as no stored table.
   const allowed = [
-    'lib/entry/cli/commands/query.ts loadTable',
+    'lib/cli/commands/query.ts loadTable',
     'lib/operations/deploy/tutorial-scripts.ts pt',
     'lib/protocols/dolphindb/chunk-census.ts ${LOCAL_TABLETS}',
     'lib/protocols/dolphindb/chunk-files.ts ${source}',

@@ -3,7 +3,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Access, fullAccess } from '@/lib/core/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { placementsOf } from '@/lib/core/topology/replicas';
-import { handleApi } from '@/lib/entry/api/handle';
+import { handleApi } from '@/lib/api/handle';
 import { createToken } from '@/lib/identity/tokens/tokens';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';

@@ -1,7 +1,7 @@
-import { handleConsole } from '@/lib/entry/api/console';
-import { handleApi } from '@/lib/entry/api/handle';
-import { type AnyRequest, paramsIn, takesQuery } from '@/lib/entry/api/request';
-import { allRequests, apiRoutes } from '@/lib/entry/api/requests';
+import { handleConsole } from '@/lib/api/console';
+import { handleApi } from '@/lib/api/handle';
+import { type AnyRequest, paramsIn, takesQuery } from '@/lib/api/request';
+import { allRequests, apiRoutes } from '@/lib/api/requests';
 import { probed } from './probe';
 import { type Rule, ruleOf } from './rules';
 import type { Answer } from './surface';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { AnyRequest, Caller } from '@/lib/entry/api/request';
+import type { AnyRequest, Caller } from '@/lib/api/request';
 
 /** While `on`, handlers are replaced, so that every action can be called without valid input and without effect. */
 export const probing = { on: false };

@@ -1,5 +1,5 @@
 import type { RoleName } from '@/lib/core/roles';
-import { type AnyRequest, paramsIn } from '@/lib/entry/api/request';
+import { type AnyRequest, paramsIn } from '@/lib/api/request';
 import { fieldsOf } from './probe';
 
 /**

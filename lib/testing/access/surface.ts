@@ -58,7 +58,7 @@ export function stubClientComponents(): void {
 /** Imports everything that a browser can call, by the names that the rules use. */
 export async function loadSurface(): Promise<Surface> {
   const found: Surface = { routes: new Map(), actions: new Map(), pages: new Map(), layouts: new Map() };
-  for (const file of [...sources, 'lib/entry/pages/sign-in-actions.ts']) {
+  for (const file of [...sources, 'lib/page-data/sign-in-actions.ts']) {
     const load = () => import(path.resolve(file));
     if (file.endsWith('/route.ts')) {
       for (const [method, handler] of Object.entries<Handler>(await load()))

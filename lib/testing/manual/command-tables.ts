@@ -1,9 +1,9 @@
 import type { Locale, Text } from '@/lib/core/text';
-import { type Command, connectionFlags, type Flag, runFlags } from '@/lib/entry/cli/commands/command';
-import { commands } from '@/lib/entry/cli/commands/table';
-import { flagHelp } from '@/lib/entry/cli/help/flag-help';
-import { placeholder } from '@/lib/entry/cli/help/pages';
-import { FLAGS } from '@/lib/entry/cli/usage';
+import { type Command, connectionFlags, type Flag, runFlags } from '@/lib/cli/commands/command';
+import { commands } from '@/lib/cli/commands/table';
+import { flagHelp } from '@/lib/cli/help/flag-help';
+import { placeholder } from '@/lib/cli/help/pages';
+import { FLAGS } from '@/lib/cli/usage';
 import { code, plain, table } from './markdown';
 
 const WORDS = {

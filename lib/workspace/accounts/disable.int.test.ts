@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
 import { closeAfter } from '@/lib/core/async/closing';
-import { accounts } from '@/lib/entry/api/requests/accounts';
+import { accounts } from '@/lib/api/requests/accounts';
 import { db } from '@/lib/platform/db/client';
 import { fromServerText } from '@/lib/protocols/dolphindb/errors';
 import { type DdbArg, type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';

@@ -1,5 +1,5 @@
 import { cache } from 'react';
-import { sharedCluster } from '@/lib/entry/pages/cluster-values';
+import { sharedCluster } from '@/lib/page-data/cluster-values';
 import { or404 } from '../../or-404';
 
 /** Returns the cluster in the URL, which the caller must not change. Shows the "not found" page if it does not exist. */

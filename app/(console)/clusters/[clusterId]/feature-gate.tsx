@@ -5,7 +5,7 @@ import { type FeatureName, featureState, features, featuresOf } from '@/lib/clus
 import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
 import { getT } from '@/lib/core/i18n/locale';
 import type { Text } from '@/lib/core/text';
-import { compatibilityReport } from '@/lib/entry/pages/cluster-values';
+import { compatibilityReport } from '@/lib/page-data/cluster-values';
 
 const reportOf = cache(compatibilityReport);
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { compatibility } from '@/lib/entry/cli/client/compatibility';
+import { compatibility } from '@/lib/cli/client/compatibility';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { createTable } from '@/lib/testing/data';

@@ -6,7 +6,7 @@ import { getRevision } from '@/lib/cluster/revisions/history';
 import { toAppError } from '@/lib/core/errors';
 import { publicError } from '@/lib/core/http/http';
 import { setLease } from '@/lib/core/lease';
-import { auditPage } from '@/lib/entry/audit/entries';
+import { auditPage } from '@/lib/audit-search/entries';
 import { countTry } from '@/lib/identity/auth/throttle';
 import { deleteCredential } from '@/lib/inventory/hosts/credentials';
 import { AuditFilter } from '@/lib/platform/audit/queries';

@@ -6,7 +6,7 @@ import { Notice } from '@/components/ui/notice';
 import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
-import { navigation } from '@/lib/entry/search/navigation';
+import { navigation } from '@/lib/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
