@@ -5,12 +5,12 @@ import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-p
 import { startLoginGuard } from '@/lib/cluster/records/rejected-logins';
 import { startNodePolicies } from '@/lib/cluster/records/session-policies';
 import { startConfigurationJob } from '@/lib/cluster/revisions/job';
-import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
-import { startRestoreReminder } from '@/lib/continuity/restore/job';
-import { announceFailover } from '@/lib/continuity/standby/announce-failover';
-import { startDatabaseWatch } from '@/lib/continuity/standby/database-outage';
-import { becomeActive, type Term } from '@/lib/continuity/standby/election';
-import { startHeartbeat } from '@/lib/continuity/standby/heartbeat';
+import { migrateStored } from '@/lib/data-migrations/migrate';
+import { startRestoreReminder } from '@/lib/deck-recovery/restore/job';
+import { announceFailover } from '@/lib/deck-recovery/standby/announce-failover';
+import { startDatabaseWatch } from '@/lib/deck-recovery/standby/database-outage';
+import { becomeActive, type Term } from '@/lib/deck-recovery/standby/election';
+import { startHeartbeat } from '@/lib/deck-recovery/standby/heartbeat';
 import { dataPath, settingFaults } from '@/lib/core/env';
 import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';

@@ -17,7 +17,7 @@ const options = {
   behindProxy: process.env.DECK_TRUST_PROXY === '1',
 };
 /**
- * A Deck that is not the active one responds without Next (lib/continuity/standby/notice.ts).
+ * A Deck that is not the active one responds without Next (lib/deck-recovery/standby/notice.ts).
  * @param {http.RequestListener} listener
  * @returns {http.RequestListener}
  */

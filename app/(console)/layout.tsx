@@ -12,7 +12,7 @@ import { UserMenu } from '@/components/shell/user-menu';
 import { DiskNotice } from '@/components/monitoring/status/disk-notice';
 import { LiveProvider } from '@/components/monitoring/status/live-provider';
 import { visibleProblems } from '@/lib/cluster/records/connection-problems';
-import { heldItems } from '@/lib/continuity/restore/held-items';
+import { heldItems } from '@/lib/deck-recovery/restore/held-items';
 import { diskFull } from '@/lib/core/errors';
 import { getT } from '@/lib/core/i18n/locale';
 import { roleNames } from '@/lib/core/roles';

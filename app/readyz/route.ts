@@ -1,6 +1,6 @@
 import { readiness } from '@/lib/monitoring/status/healthz';
 
-/** For load balancers: 200 only from the active Deck. A standby responds before Next does (lib/continuity/standby/notice.ts). */
+/** For load balancers: 200 only from the active Deck. A standby responds before Next does (lib/deck-recovery/standby/notice.ts). */
 export async function GET(): Promise<Response> {
   const state = await readiness();
   const ready = state === 'active';

@@ -1,7 +1,7 @@
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { holdSummary, RECOVERY_PATH } from '@/lib/continuity/restore/words';
+import { holdSummary, RECOVERY_PATH } from '@/lib/deck-recovery/restore/words';
 import { getT } from '@/lib/core/i18n/locale';
 
 /** Shown to everyone, because their tokens and requests wait too. */

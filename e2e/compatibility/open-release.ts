@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest';
-import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
+import { migrateStored } from '@/lib/data-migrations/migrate';
 import * as handEdits from '@/lib/operations/review/hand-edits';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
 import { db } from '@/lib/platform/db/client';

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { approveRequest } from '@/lib/change-control/decide';
 import { rulesOf } from '@/lib/change-control/rules';
 import { processRequests } from '@/lib/change-control/scheduler';
-import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
+import { migrateStored } from '@/lib/data-migrations/migrate';
 import { setLease } from '@/lib/core/lease';
 import { listUsers } from '@/lib/identity/auth/update-user';
 import { knownUsers } from '@/lib/identity/sign-in/identities';

@@ -1,4 +1,4 @@
-import type { ChooseAdministrator } from '@/lib/continuity/restore/place-hold';
+import type { ChooseAdministrator } from '@/lib/deck-recovery/restore/place-hold';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { answerTo } from './client/prompt';

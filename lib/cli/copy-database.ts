@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { holdCopy } from '@/lib/continuity/restore/hold-copy';
-import type { Held } from '@/lib/continuity/restore/place-hold';
-import { heldNotes } from '@/lib/continuity/restore/words';
+import { holdCopy } from '@/lib/deck-recovery/restore/hold-copy';
+import type { Held } from '@/lib/deck-recovery/restore/place-hold';
+import { heldNotes } from '@/lib/deck-recovery/restore/words';
 import { pick } from '@/lib/core/text';
 import { copyToPostgresql } from '@/lib/platform/db/copy-to-postgresql';
 import { keyFileOf } from '@/lib/platform/secrets/key-file';

@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync } from 'node:fs';
 import path from 'node:path';
-import { restoreBackup } from '@/lib/continuity/restore/restore-backup';
-import { heldNotes } from '@/lib/continuity/restore/words';
+import { restoreBackup } from '@/lib/deck-recovery/restore/restore-backup';
+import { heldNotes } from '@/lib/deck-recovery/restore/words';
 import { AppError } from '@/lib/core/errors';
 import { pick, type Text } from '@/lib/core/text';
 import { isSharedDatabase } from '@/lib/platform/db/postgresql/lease-store';

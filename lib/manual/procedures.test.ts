@@ -6,7 +6,7 @@ import { textsIn } from '@/lib/testing/remedy-texts';
 
 /** These are about Deck's own machine, hosts that have no cluster yet, or Deck's code. */
 const ELSEWHERE =
-  /\.test\.|testing\/|generated|(platform|continuity|inventory|lib\/cli)\/|deck\.json|^docs\/(zh|adr|dev|administer|assumptions|start\/install|reference\/(codes|commands|performance))/;
+  /\.test\.|testing\/|generated|(platform|deck-recovery|data-migrations|inventory|lib\/cli)\/|deck\.json|^docs\/(zh|adr|dev|administer|assumptions|start\/install|reference\/(codes|commands|performance))/;
 
 const order = (verbs: string, what: string): RegExp =>
   new RegExp(`(^|[,:;] |\\b(or|and|then|first|instead|also|otherwise) )(${verbs}) [^,;]{0,60}(${what})`, 'i');

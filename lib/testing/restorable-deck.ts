@@ -1,10 +1,10 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import { beforeAll, beforeEach, vi } from 'vitest';
 import { processRequests } from '@/lib/change-control/scheduler';
-import { confirmHeld } from '@/lib/continuity/restore/confirm';
-import { type HeldItem, heldItems } from '@/lib/continuity/restore/held-items';
-import { restoreBackup } from '@/lib/continuity/restore/restore-backup';
-import { heldNotes } from '@/lib/continuity/restore/words';
+import { confirmHeld } from '@/lib/deck-recovery/restore/confirm';
+import { type HeldItem, heldItems } from '@/lib/deck-recovery/restore/held-items';
+import { restoreBackup } from '@/lib/deck-recovery/restore/restore-backup';
+import { heldNotes } from '@/lib/deck-recovery/restore/words';
 import type { Actor } from '@/lib/platform/audit/write';
 import { type HeldKind, restoreHold } from '@/lib/platform/settings/restore-hold';
 import { writeBackup } from '@/server/database/backup.mjs';

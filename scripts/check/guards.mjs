@@ -8,7 +8,8 @@ import { parseSync, Visitor } from 'oxc-parser';
 
 /** The code that decides access, stops nodes, deletes or overwrites data, or verifies a copy or a result. */
 const FOLDERS = [
-  /^lib\/(identity|change-control|inventory|workspace|platform|protocols|continuity|api|cli)\//,
+  /^lib\/(identity|change-control|inventory|workspace|platform|protocols|api|cli)\//,
+  /^lib\/(deck-recovery|data-migrations)\//,
   /^lib\/(runs|state|safety|cluster|operations|table-backups|old-data)\//,
   /^(server|lib\/core)\/[^/]+$|^server\/database\//,
 ];

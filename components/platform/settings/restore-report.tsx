@@ -1,7 +1,7 @@
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
-import { comparisonWords } from '@/lib/continuity/restore/words';
+import { comparisonWords } from '@/lib/deck-recovery/restore/words';
 import { getT } from '@/lib/core/i18n/locale';
 import type { RestoreHold } from '@/lib/platform/settings/restore-hold';
 

@@ -2,7 +2,7 @@ import 'server-only';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { ConfirmInput, confirmHeld } from '@/lib/continuity/restore/confirm';
+import { ConfirmInput, confirmHeld } from '@/lib/deck-recovery/restore/confirm';
 import { download } from '@/lib/core/http/download';
 import { versionOf } from '@/lib/core/versions';
 import { shownJobs } from '@/lib/page-data/background-jobs';

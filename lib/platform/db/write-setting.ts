@@ -3,7 +3,7 @@ import type { Prisma } from './generated/client';
 
 /**
  * The keys of the `Setting` table, with `*` for an id. Each needs an entry in
- * lib/continuity/restore/settings/keys.ts, which says what a restore of Deck does with it.
+ * lib/deck-recovery/restore/settings/keys.ts, which says what a restore of Deck does with it.
  */
 export type SettingPattern =
   | 'alert-channel-tests:*'

@@ -1,4 +1,4 @@
-// What waits for an administrator after `deck restore`. lib/continuity/restore writes and releases the hold.
+// What waits for an administrator after `deck restore`. lib/deck-recovery/restore writes and releases the hold.
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';

@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { requestHold } from '@/lib/change-control/hold';
 import { resumeHeldRuns } from '@/lib/change-control/resume-held';
 import * as start from '@/lib/change-control/start';
-import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
+import { migrateStored } from '@/lib/data-migrations/migrate';
 import { db } from '@/lib/platform/db/client';
 import { HOLD_SETTING, restoreHold } from '@/lib/platform/settings/restore-hold';
 import { cancelRun } from '@/lib/runs/cancel';

@@ -11,7 +11,7 @@ test('a process that was suspended past its lease exits before it sends any more
   // Atomics.wait stops timers too, as SIGSTOP does.
   const code = `
     import { connect } from 'node:net';
-    import { elapsedMs, installSelfFence } from './lib/continuity/standby/self-fence.ts';
+    import { elapsedMs, installSelfFence } from './lib/deck-recovery/standby/self-fence.ts';
     const fence = installSelfFence(Infinity);
     const socket = connect(${server.address().port}, '127.0.0.1');
     socket.write('in time');
