@@ -26,7 +26,7 @@ const ORDER = {
     'table-backups/policies',
     'change-control',
     'registry',
-    'old-data',
+    'partitions',
     'table-backups',
     within('table-backups', 'offsite-storage', 'restore-points'),
     within('workspace', 'jobs', 'workload', 'data', 'query', 'accounts'),

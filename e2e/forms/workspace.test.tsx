@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { AddAccount } from '@/components/workspace/accounts/account-forms';
 import { LimitsDialog } from '@/components/workspace/accounts/limits-dialog';
 import { ChangeRights } from '@/components/workspace/accounts/rights-of';
-import ExtendDialog from '@/components/workspace/data/old-data/extend-dialog';
+import ExtendDialog from '@/components/workspace/data/partitions/extend-dialog';
 import { OwnAccountsPanel } from '@/components/workspace/own-accounts/own-accounts-panel';
 import { versionOf } from '@/lib/core/versions';
 import { requestNamed } from '@/lib/api/requests';

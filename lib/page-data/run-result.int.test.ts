@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
 import { markForRestart } from '@/lib/cluster/revisions/record';
-import { noteAmount } from '@/lib/old-data/drop/kept';
+import { noteAmount } from '@/lib/partitions/drop/kept';
 import { db } from '@/lib/platform/db/client';
 import { declarations, operations } from '@/lib/registry/kinds';
 import { registerDeclaration } from '@/lib/runs/declaration';

@@ -22,7 +22,7 @@ registerOperations();
 const EXPORTS_ONE = /^export const \w+(: (Action|Operation)<| = \w+Action\b)/m;
 
 test('every exported action is declared, and every operation is in lib/registry/kinds.ts', async () => {
-  const files = ['lib/cluster', 'lib/operations', 'lib/table-backups', 'lib/old-data']
+  const files = ['lib/cluster', 'lib/operations', 'lib/table-backups', 'lib/partitions']
     .flatMap((dir) => readdirSync(dir, { recursive: true }).map((file) => `${dir}/${file}`))
     .filter((file) => /(?<!\.test)\.ts$/.test(file) && EXPORTS_ONE.test(readFileSync(file, 'utf8')));
   const names = allActions.map(({ name }) => name);

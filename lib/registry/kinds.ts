@@ -1,6 +1,6 @@
-import { dropPartitions } from '@/lib/old-data/drop/operation';
-import { extendPartitions } from '@/lib/old-data/extend/operation';
-import { setRetention } from '@/lib/old-data/retention/operation';
+import { dropPartitions } from '@/lib/partitions/drop/operation';
+import { extendPartitions } from '@/lib/partitions/extend/operation';
+import { setRetention } from '@/lib/partitions/retention/operation';
 import { setOnline } from '@/lib/operations/configure/online';
 import { configure } from '@/lib/operations/configure/operation';
 import { containerRepair } from '@/lib/operations/container-repair/operation';

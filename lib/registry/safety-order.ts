@@ -3,7 +3,7 @@ import 'server-only';
 import type { UnfinishedReader } from '@/lib/cluster/state/unfinished';
 import { pausedLosses } from '@/lib/cluster/workloads/paused-losses';
 import { workHooks } from '@/lib/cluster/workloads/run-hooks';
-import { keptPartitionsRule } from '@/lib/old-data/drop/kept';
+import { keptPartitionsRule } from '@/lib/partitions/drop/kept';
 import { editedDraftGuard } from '@/lib/operations/deploy/attempts/outdated-run';
 import { publicPasswordRule } from '@/lib/operations/deploy/attempts/public-password';
 import { claimsGuard } from '@/lib/operations/deploy/claims-guard';

@@ -71,11 +71,11 @@ export const FAMILIES = {
     files: [CONTAINER_BACKUPS, 'lib/table-backups/restore/guards.int.test.ts'],
   },
   readers: { operations: ['test-readers'], files: ['lib/cluster/compatibility/readers/readers.int.test.ts'] },
-  'dropping partitions': { operations: ['drop-partitions'], files: ['lib/old-data/drop/drop.int.test.ts'] },
+  'dropping partitions': { operations: ['drop-partitions'], files: ['lib/partitions/drop/drop.int.test.ts'] },
   'off-site copies': { operations: ['offsite-copy', 'offsite-fetch'], files: [CONTAINER_BACKUPS] },
   'retention and time partitions': {
     operations: ['set-retention', 'extend-partitions'],
-    files: ['lib/old-data/retention/retention.int.test.ts'],
+    files: ['lib/partitions/retention/retention.int.test.ts'],
   },
   'server move': {
     operations: ['server-move-backup', 'server-move-restore'],

@@ -10,7 +10,7 @@ import { parseSync, Visitor } from 'oxc-parser';
 const FOLDERS = [
   /^lib\/(identity|change-control|inventory|workspace|platform|protocols|api|cli)\//,
   /^lib\/(deck-recovery|data-migrations)\//,
-  /^lib\/(runs|state|safety|cluster|operations|table-backups|old-data)\//,
+  /^lib\/(runs|state|safety|cluster|operations|table-backups|partitions)\//,
   /^(server|lib\/core)\/[^/]+$|^server\/database\//,
 ];
 /** These pass on what was caught, or only point out a typing error in a command or a cluster file. */

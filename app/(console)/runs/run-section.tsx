@@ -8,7 +8,7 @@ import { runLayout } from '@/lib/cluster/rollout/run-layout';
 import { hasRole, type RoleName } from '@/lib/core/roles';
 import { resultOfRun } from '@/lib/page-data/run-result';
 import { hostNames } from '@/lib/inventory/hosts/names';
-import { wayBack } from '@/lib/old-data/drop/way-back';
+import { wayBack } from '@/lib/partitions/drop/way-back';
 import { runVersions } from '@/lib/operations/upgrade/run-versions';
 import { getRunPlan, getRunView } from '@/lib/runs/queries';
 import { activeStatuses } from '@/lib/runs/transitions';

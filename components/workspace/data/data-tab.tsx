@@ -15,8 +15,8 @@ import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
 import type { RoleName } from '@/lib/core/roles';
 import type { RequestName } from '@/lib/api/requests';
-import { FreeSpace } from './old-data/free-space';
-import { useTimeDatabases } from './old-data/requests';
+import { FreeSpace } from './partitions/free-space';
+import { useTimeDatabases } from './partitions/requests';
 import { Missed } from './parts';
 import { TableList } from './table-list';
 

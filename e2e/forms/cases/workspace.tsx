@@ -2,9 +2,9 @@ import { AddAccount, ResetPassword } from '@/components/workspace/accounts/accou
 import { GroupForm } from '@/components/workspace/accounts/group-form';
 import { LimitsDialog } from '@/components/workspace/accounts/limits-dialog';
 import { ChangeRights } from '@/components/workspace/accounts/rights-of';
-import DropDialog from '@/components/workspace/data/old-data/drop-dialog';
-import ExtendDialog from '@/components/workspace/data/old-data/extend-dialog';
-import RetentionDialog from '@/components/workspace/data/old-data/retention-dialog';
+import DropDialog from '@/components/workspace/data/partitions/drop-dialog';
+import ExtendDialog from '@/components/workspace/data/partitions/extend-dialog';
+import RetentionDialog from '@/components/workspace/data/partitions/retention-dialog';
 import { QueryLogin } from '@/components/workspace/own-accounts/query-account';
 import { PeriodPicker } from '@/components/workspace/workload/period-picker';
 import type { FormCase } from '../case';
@@ -58,21 +58,21 @@ export const cases: FormCase[] = [
     message: /at most 100/,
   },
   {
-    file: 'workspace/data/old-data/drop-dialog.tsx',
+    file: 'workspace/data/partitions/drop-dialog.tsx',
     form: <DropDialog {...database} before="" />,
     fill: { 'Drop partitions before': 'May' },
     at: 'Drop partitions before',
     message: /date/,
   },
   {
-    file: 'workspace/data/old-data/extend-dialog.tsx',
+    file: 'workspace/data/partitions/extend-dialog.tsx',
     form: <ExtendDialog {...database} reach={undefined} />,
     fill: { 'Add partitions until': '2030-02-30' },
     at: 'Add partitions until',
     message: /date/,
   },
   {
-    file: 'workspace/data/old-data/retention-dialog.tsx',
+    file: 'workspace/data/partitions/retention-dialog.tsx',
     form: <RetentionDialog {...database} retention={undefined} />,
     fill: { 'Days to keep': '3o' },
     at: 'Days to keep',

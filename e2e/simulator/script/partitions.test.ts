@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { checkPartitions } from '@/lib/health/inspection/partitions';
-import { keysToSend } from '@/lib/old-data/extend/add-partitions';
-import { additionsOf, lastDay } from '@/lib/old-data/extend/extension';
+import { keysToSend } from '@/lib/partitions/extend/add-partitions';
+import { additionsOf, lastDay } from '@/lib/partitions/extend/extension';
 import { parseObject } from '@/lib/protocols/dolphindb/client';
 import { databaseScheme } from '@/lib/protocols/dolphindb/inspection';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -10,7 +10,7 @@ import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { withSentence } from '@/lib/core/text';
 import { resultOfRun } from '@/lib/page-data/run-result';
 import { observedState } from '@/lib/monitoring/state/observed';
-import { wayBack } from '@/lib/old-data/drop/way-back';
+import { wayBack } from '@/lib/partitions/drop/way-back';
 import { db } from '@/lib/platform/db/client';
 import { runNotFound } from '@/lib/runs/conflict';
 import { logTextStream } from '@/lib/runs/log-download';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { isAppError } from '@/lib/core/errors';
-import { databaseAges, timeDatabases } from '@/lib/old-data/ages/read';
+import { databaseAges, timeDatabases } from '@/lib/partitions/ages/read';
 import { TableRef } from '@/lib/workspace/data/types';
 import { request } from '../request';
 import { Text } from '../schemas';

@@ -6,7 +6,7 @@ import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';
 import { ClusterPoller } from '@/lib/monitoring/status/poller';
-import { extendPartitions } from '@/lib/old-data/extend/operation';
+import { extendPartitions } from '@/lib/partitions/extend/operation';
 import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';

@@ -1,6 +1,6 @@
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
-import { endOf, wallText } from '@/lib/old-data/extend/keys';
+import { endOf, wallText } from '@/lib/partitions/extend/keys';
 import type { DatabaseScheme, TimeLevel } from '@/lib/protocols/dolphindb/inspection';
 import { evaluate, gapsOf, someOf } from './outcome';
 import type { InspectedFinding, Outcome, SourceResult } from './types';

@@ -12,7 +12,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';
 import * as status from '@/lib/monitoring/status/working-nodes';
-import { timeDatabases } from '@/lib/old-data/ages/read';
+import { timeDatabases } from '@/lib/partitions/ages/read';
 import { db } from '@/lib/platform/db/client';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { DDB } from '@/lib/protocols/dolphindb/client';

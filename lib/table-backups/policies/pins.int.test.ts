@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { pinHolder } from '@/lib/old-data/loss/pin';
+import { pinHolder } from '@/lib/partitions/loss/pin';
 import { db } from '@/lib/platform/db/client';
 import { deletePoint } from '@/lib/table-backups/backup/delete';
 import { pinReason } from '@/lib/table-backups/restore-points/pin-note';

@@ -1,8 +1,8 @@
 // For every operation that deletes or replaces data, a review before and after its facts change.
 import type { Finding } from '@/lib/core/finding';
-import { select } from '@/lib/old-data/drop/selection';
-import { amountOf, tableLosses } from '@/lib/old-data/loss/amounts';
-import { changeOf } from '@/lib/old-data/retention/change';
+import { select } from '@/lib/partitions/drop/selection';
+import { amountOf, tableLosses } from '@/lib/partitions/loss/amounts';
+import { changeOf } from '@/lib/partitions/retention/change';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import { dataChanges } from '@/lib/safety/rewind/compare';
 import { dataWritten } from '@/lib/safety/rewind/findings';

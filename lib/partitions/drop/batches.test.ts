@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import * as replication from '@/lib/old-data/loss/replication';
+import * as replication from '@/lib/partitions/loss/replication';
 import * as storage from '@/lib/operations/replicas/health/snapshot';
 import * as nodes from '@/lib/operations/replicas/health/unseen-nodes';
 import * as drops from '@/lib/protocols/dolphindb/drop-partitions';

@@ -1,6 +1,6 @@
 // Which of a drop's partitions later runs have restored.
 import 'server-only';
-import { savedCopies, type Wanted } from '@/lib/old-data/loss/saved-copies';
+import { savedCopies, type Wanted } from '@/lib/partitions/loss/saved-copies';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { readablePlan } from '@/lib/runs/stored-plan';

@@ -5,7 +5,7 @@ import { Table, Td, Th } from '@/components/ui/table';
 import { dayOf } from '@/lib/cluster/time-partitions/spans';
 import { bytes, count } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
-import type { Amount, Loss } from '@/lib/old-data/loss/types';
+import type { Amount, Loss } from '@/lib/partitions/loss/types';
 import { Figure } from '../parts';
 
 /** What a deletion takes from each table. */

@@ -6,7 +6,7 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { oneLine } from '@/lib/core/commands/quote';
 import { AppError, isAppError, refusalOf } from '@/lib/core/errors';
 import { mentionsError } from '@/lib/core/system-errors';
-import { replicationRole } from '@/lib/old-data/loss/replication';
+import { replicationRole } from '@/lib/partitions/loss/replication';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -1,9 +1,9 @@
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { amountOf } from '@/lib/old-data/loss/amounts';
-import { amountWords, deletesOf, lossFindings } from '@/lib/old-data/loss/findings';
-import type { Loss } from '@/lib/old-data/loss/types';
+import { amountOf } from '@/lib/partitions/loss/amounts';
+import { amountWords, deletesOf, lossFindings } from '@/lib/partitions/loss/findings';
+import type { Loss } from '@/lib/partitions/loss/types';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import type { DropFacts } from './facts';
 import { roleFindings, schemeFindings } from './obstacles';

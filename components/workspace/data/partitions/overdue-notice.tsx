@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-import { bytesIn } from '@/lib/old-data/ages/bars';
-import type { Overdue } from '@/lib/old-data/ages/types';
+import { bytesIn } from '@/lib/partitions/ages/bars';
+import type { Overdue } from '@/lib/partitions/ages/types';
 import { bytesWords, sizeWords } from './words';
 
 interface Props {

@@ -2,7 +2,7 @@
 import 'server-only';
 import { groupBy } from '@/lib/core/group-by';
 import { counted, joinTexts, type Text } from '@/lib/core/text';
-import { savedCopies, type Wanted } from '@/lib/old-data/loss/saved-copies';
+import { savedCopies, type Wanted } from '@/lib/partitions/loss/saved-copies';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { RestoreOffer, WayBack } from '@/lib/runs/result';

@@ -5,8 +5,8 @@ import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { grouped } from '@/lib/core/format/exact';
 import { useT } from '@/lib/core/i18n/client';
-import { barsOf, bytesIn } from '@/lib/old-data/ages/bars';
-import type { Month } from '@/lib/old-data/ages/types';
+import { barsOf, bytesIn } from '@/lib/partitions/ages/bars';
+import type { Month } from '@/lib/partitions/ages/types';
 import { bytesWords, sizeWords } from './words';
 
 const HEIGHT_PX = 180;

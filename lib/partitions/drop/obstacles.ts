@@ -4,7 +4,7 @@ import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted, joinTexts } from '@/lib/core/text';
-import type { Replication } from '@/lib/old-data/loss/types';
+import type { Replication } from '@/lib/partitions/loss/types';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 
 const EXAMPLES = 10;

@@ -6,7 +6,7 @@ import { useSettled } from '@/components/form/use-settled';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { dayOf } from '@/lib/cluster/time-partitions/spans';
 import { useT } from '@/lib/core/i18n/client';
-import type { TimeDatabase } from '@/lib/old-data/ages/types';
+import type { TimeDatabase } from '@/lib/partitions/ages/types';
 import type { DialogProps } from './dialog-props';
 import { LossTable } from './loss-table';
 import { retentionWords } from './words';

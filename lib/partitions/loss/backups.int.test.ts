@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { rmSync, writeFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { checkBackups } from '@/lib/old-data/drop/backup-check';
+import { checkBackups } from '@/lib/partitions/drop/backup-check';
 import * as observations from '@/lib/runs/observations';
 import { databaseFolder } from '@/lib/table-backups/restore-points/layout';
 import { localContext } from '@/lib/testing/local-host';

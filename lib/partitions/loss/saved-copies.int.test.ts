@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { replacedName, stagingName } from '@/lib/core/restore-names';
-import { wayBack } from '@/lib/old-data/drop/way-back';
+import { wayBack } from '@/lib/partitions/drop/way-back';
 import { db } from '@/lib/platform/db/client';
 import { recordCopy, summaryOf } from '@/lib/table-backups/offsite-storage/copies';
 import { replacePartitions } from '@/lib/table-backups/restore/partitions';

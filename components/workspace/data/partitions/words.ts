@@ -1,7 +1,7 @@
 import { formatBytes } from '@/lib/core/format/units';
 import { counted, type Text } from '@/lib/core/text';
-import { bytesIn } from '@/lib/old-data/ages/bars';
-import type { Size, TimeDatabase } from '@/lib/old-data/ages/types';
+import { bytesIn } from '@/lib/partitions/ages/bars';
+import type { Size, TimeDatabase } from '@/lib/partitions/ages/types';
 
 const ageWords = (hours: number): Text =>
   hours % 24 === 0

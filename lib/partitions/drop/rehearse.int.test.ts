@@ -4,7 +4,7 @@ import * as compatibility from '@/lib/cluster/compatibility/check';
 import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import * as replication from '@/lib/old-data/loss/replication';
+import * as replication from '@/lib/partitions/loss/replication';
 import * as nodes from '@/lib/operations/replicas/health/unseen-nodes';
 import { db } from '@/lib/platform/db/client';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { AppError, refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { replicationRole } from '@/lib/old-data/loss/replication';
+import { replicationRole } from '@/lib/partitions/loss/replication';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import {

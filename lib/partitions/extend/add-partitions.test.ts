@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import * as change from '@/lib/old-data/database-change';
+import * as change from '@/lib/partitions/database-change';
 import * as schemes from '@/lib/protocols/dolphindb/time-levels';
 import { atOnce } from '@/lib/testing/at-once';
 import { outcome } from '@/lib/testing/outcome';

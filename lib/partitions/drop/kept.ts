@@ -2,7 +2,7 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
-import type { Amount } from '@/lib/old-data/loss/types';
+import type { Amount } from '@/lib/partitions/loss/types';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
 import type { Tx } from '@/lib/platform/db/client';
 import { pathOf } from '@/lib/protocols/dolphindb/dfs-path';

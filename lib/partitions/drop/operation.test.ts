@@ -4,8 +4,8 @@ import { openQuestions, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/cor
 import { forbids } from '@/lib/core/finding';
 import { publicError } from '@/lib/core/http/http';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { amountOf, notHeldOf, piecesOf, tableLosses } from '@/lib/old-data/loss/amounts';
-import type { Loss } from '@/lib/old-data/loss/types';
+import { amountOf, notHeldOf, piecesOf, tableLosses } from '@/lib/partitions/loss/amounts';
+import type { Loss } from '@/lib/partitions/loss/types';
 import { decide } from '@/lib/operations/operation';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import { stepsOf } from '@/lib/runs/find-steps';
