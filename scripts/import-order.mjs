@@ -46,7 +46,7 @@ const ORDER = {
   ].flat(),
   components: [
     [
-      'operations/nodes',
+      'operations/scaling',
       'operations/take-over',
       'operations/deploy',
       'cluster',

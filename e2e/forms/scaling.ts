@@ -1,5 +1,5 @@
 // What the tests of the Scaling dialogs share.
-import type { NodeChangeProps } from '@/components/operations/nodes/node-change-dialog';
+import type { NodeChangeProps } from '@/components/operations/scaling/node-change-dialog';
 import type { ControlledReview } from '@/lib/change-control/start';
 import { noClaims } from '@/lib/core/topology/claims';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';

@@ -7,7 +7,7 @@ import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { suggestNode } from '@/lib/core/topology/change-nodes-defaults';
 import { withMoves } from '@/lib/core/topology/change-nodes-moves';
 import { withHighAvailability } from '@/lib/core/topology/high-availability';
-import { setupView } from '@/lib/operations/nodes/view';
+import { setupView } from '@/lib/operations/scaling/view';
 import { db } from '@/lib/platform/db/client';
 import type { Administrator, Task } from './administrator';
 import { relocations } from './changes';

@@ -9,7 +9,7 @@ import { ClusterSpec, type NodeSpec } from '@/lib/core/topology/spec';
 import { acceptUpload } from '@/lib/inventory/packages/packages';
 import { receiveFile } from '@/lib/inventory/packages/receive';
 import { deploy } from '@/lib/operations/deploy/operation';
-import { nodes } from '@/lib/operations/nodes/operation';
+import { nodes } from '@/lib/operations/scaling/operation';
 import { begin } from '@/lib/operations/operation';
 import { wireSources } from '@/lib/operations/shared/sources';
 import { operate } from '@/lib/operations/start-stop/operation';

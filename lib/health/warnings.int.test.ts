@@ -5,7 +5,7 @@ import { string } from '@/e2e/simulator/script/values';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { loneMetadata } from '@/lib/operations/metadata-backup/lone-metadata';
-import { goneWithRemedies, noteRemovedNodes } from '@/lib/operations/nodes/removed-nodes';
+import { goneWithRemedies, noteRemovedNodes } from '@/lib/operations/scaling/removed-nodes';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { ok } from '@/lib/testing/dolphindb/fake-peer';

@@ -13,7 +13,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import { stopController } from '@/lib/cluster/rollout/stop-process';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { traceError } from '@/lib/health/support/trace-errors';
-import { leaveSites } from '@/lib/operations/nodes/site-actions';
+import { leaveSites } from '@/lib/operations/scaling/site-actions';
 import { db } from '@/lib/platform/db/client';
 import { atOnce } from '@/lib/testing/at-once';
 import { localCluster } from '@/lib/testing/local-cluster';

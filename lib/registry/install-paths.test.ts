@@ -13,7 +13,7 @@ import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { writeStages } from '@/lib/operations/configure/plan';
 import { licenceStages } from '@/lib/operations/licence/plan';
 import { backupStages, restoreStages } from '@/lib/operations/metadata-backup/stages';
-import { recallFiles, replaceFiles } from '@/lib/operations/nodes/replace-files';
+import { recallFiles, replaceFiles } from '@/lib/operations/scaling/replace-files';
 import { stagesOf } from '@/lib/operations/upgrade/operation';
 import { rollbackStages } from '@/lib/operations/upgrade/plan-rollback';
 import type { UpgradeMethod } from '@/lib/operations/upgrade/schemas';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { holdsMetadata } from '@/lib/core/topology/roles';
-import { joiningHosts } from '@/lib/operations/nodes/joining';
-import { removedNodesOf } from '@/lib/operations/nodes/removed-nodes';
+import { joiningHosts } from '@/lib/operations/scaling/joining';
+import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 import { db } from '@/lib/platform/db/client';
 import type { Resources } from '@/lib/state/answers';
 import type { ClusterState } from '@/lib/state/types';

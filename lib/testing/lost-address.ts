@@ -1,9 +1,9 @@
 // Unannounced renumbering of a Raft cluster's hosts, and runs during which Deck keeps stopping.
 import { beforeAll } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { nodes } from '@/lib/operations/nodes/operation';
-import { returnOf } from '@/lib/operations/nodes/return-record';
-import type { SetupInput } from '@/lib/operations/nodes/schemas';
+import { nodes } from '@/lib/operations/scaling/operation';
+import { returnOf } from '@/lib/operations/scaling/return-record';
+import type { SetupInput } from '@/lib/operations/scaling/schemas';
 import { services } from '@/lib/operations/services/operation';
 import type { Action } from '@/lib/runs/action';
 import { startEngine } from '@/lib/runs/boot';

@@ -1,11 +1,11 @@
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import { movedNodes, type NodeChange } from '@/lib/core/topology/change-nodes';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
-import type { SetupFacts } from '@/lib/operations/nodes/gather-facts';
-import { movesOf } from '@/lib/operations/nodes/moves';
-import { nodes } from '@/lib/operations/nodes/operation';
-import type { SetupInput } from '@/lib/operations/nodes/schemas';
-import { changedCluster } from '@/lib/operations/nodes/target-cluster';
+import type { SetupFacts } from '@/lib/operations/scaling/gather-facts';
+import { movesOf } from '@/lib/operations/scaling/moves';
+import { nodes } from '@/lib/operations/scaling/operation';
+import type { SetupInput } from '@/lib/operations/scaling/schemas';
+import { changedCluster } from '@/lib/operations/scaling/target-cluster';
 import { decide } from '@/lib/operations/operation';
 import { caseOf } from './case';
 

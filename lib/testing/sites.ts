@@ -2,8 +2,8 @@
 import { expect } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { holdsData } from '@/lib/core/topology/roles';
-import { nodes } from '@/lib/operations/nodes/operation';
-import type { SetupInput } from '@/lib/operations/nodes/schemas';
+import { nodes } from '@/lib/operations/scaling/operation';
+import type { SetupInput } from '@/lib/operations/scaling/schemas';
 import { askNode } from './data';
 import { ended } from './runs/plans';
 import { addresses } from './sandbox';

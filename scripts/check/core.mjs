@@ -4,8 +4,8 @@
 /** @typedef {{ operations: string[], files: string[] }} Family */
 
 const JOURNEY = 'e2e/journey.spec.ts';
-const HAND_BUILT = 'lib/operations/nodes/by-hand.int.test.ts';
-const UNDER_WRITES = 'lib/operations/nodes/under-writes.int.test.ts';
+const HAND_BUILT = 'lib/operations/scaling/by-hand.int.test.ts';
+const UNDER_WRITES = 'lib/operations/scaling/under-writes.int.test.ts';
 const STANDALONE_UPGRADE = 'lib/operations/upgrade/standalone.int.test.ts';
 const INTERRUPTED_UPGRADE = 'e2e/upgrade-faults/cells.int.test.ts';
 const CONTAINER_REPAIR = 'lib/operations/container-repair/repair.engine.int.test.ts';

@@ -88,5 +88,5 @@ export const computedCalls: Record<string, Call[][]> = {
     ),
   ],
   'lib/cluster/installations/sessions/open-node.ts': [[...each('getHomeDir', 0), ...each('getConfig', 1)]],
-  'lib/operations/nodes/place-replicas.ts': [each('moveReplicas copyReplicas', 3)],
+  'lib/operations/scaling/place-replicas.ts': [each('moveReplicas copyReplicas', 3)],
 };

@@ -2,10 +2,10 @@ import { AdoptDialog } from '@/components/operations/configure/adopt-dialog';
 import { ConfigProvider } from '@/components/operations/configure/config-provider';
 import { AddVolumeDialog, MoveDirectoryDialog } from '@/components/operations/configure/disk-forms';
 import { OnlineButton } from '@/components/operations/configure/online-dialog';
-import AddHostDialog from '@/components/operations/nodes/add-host-dialog';
-import AddNodesDialog from '@/components/operations/nodes/add-nodes-dialog';
-import ChangeDialog from '@/components/operations/nodes/change-dialog';
-import SitesDialog from '@/components/operations/nodes/sites-dialog';
+import AddHostDialog from '@/components/operations/scaling/add-host-dialog';
+import AddNodesDialog from '@/components/operations/scaling/add-nodes-dialog';
+import ChangeDialog from '@/components/operations/scaling/change-dialog';
+import SitesDialog from '@/components/operations/scaling/sites-dialog';
 import { type Parameter, parameter } from '@/lib/core/config/catalogue';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import type { FormCase } from '../case';
@@ -58,7 +58,7 @@ export const cases: FormCase[] = [
     [['Note', 'x'.repeat(2001), /at most 2,?000/]],
   ),
   {
-    file: 'operations/nodes/change-dialog.tsx',
+    file: 'operations/scaling/change-dialog.tsx',
     form: <ChangeDialog {...nodeDialog} role={operator} />,
     answers: { reviewOperation: reviewShowing({ account: 'admin' }) },
     at: 'Password of admin on the cluster',

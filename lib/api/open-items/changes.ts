@@ -2,7 +2,7 @@ import 'server-only';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { hostNames } from '@/lib/inventory/hosts/names';
-import { openMoves } from '@/lib/operations/nodes/finalize';
+import { openMoves } from '@/lib/operations/scaling/finalize';
 import { db } from '@/lib/platform/db/client';
 import { isRunning } from '@/lib/state/condition';
 import type { UnfinishedKind } from '@/lib/state/operation-table';

@@ -14,7 +14,7 @@ import {
   IgnoreInput,
   RevisionInput,
 } from '@/lib/operations/configure/schemas';
-import { reviewRevert } from '@/lib/operations/nodes/restore-revision';
+import { reviewRevert } from '@/lib/operations/scaling/restore-revision';
 import { review } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/review/reach';
 import { type Caller, request } from '../request';

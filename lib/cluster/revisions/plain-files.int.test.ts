@@ -7,7 +7,7 @@ import { addEntry, setEntry } from '@/lib/core/config/edit';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { adoptDrift } from '@/lib/operations/configure/adopt-drift';
 import { configure } from '@/lib/operations/configure/operation';
-import { nodes } from '@/lib/operations/nodes/operation';
+import { nodes } from '@/lib/operations/scaling/operation';
 import { begin, review } from '@/lib/operations/operation';
 import { findLeader } from '@/lib/protocols/dolphindb/leader';
 import { createRun } from '@/lib/runs/create';

@@ -9,8 +9,8 @@ import { singleton } from '@/lib/core/singleton';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { type ProbeOutcome, type ProbeProblem, probeResults } from '@/lib/monitoring/probes/results';
-import { howToDisable, type RemovedNode, removedNodesOf } from '@/lib/operations/nodes/removed-nodes';
-import { findUnfinishedChange } from '@/lib/operations/nodes/unfinished-change';
+import { howToDisable, type RemovedNode, removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
+import { findUnfinishedChange } from '@/lib/operations/scaling/unfinished-change';
 import { db } from '@/lib/platform/db/client';
 
 const rule: AlertKind = 'removed-node-running';

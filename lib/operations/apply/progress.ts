@@ -17,7 +17,7 @@ import { getRunView } from '@/lib/runs/queries';
 import { effectsOf } from '@/lib/runs/registry';
 import { storedPlan } from '@/lib/runs/stored-plan';
 import { failedReplacement } from '../licence/failed-replacement';
-import { findUnfinishedChange } from '../nodes/unfinished-change';
+import { findUnfinishedChange } from '@/lib/operations/scaling/unfinished-change';
 import type { UpgradeView } from '../upgrade/view';
 import { type DesiredChanges, editsFor, type Present, phasesOf } from './desired-changes';
 import { unfinished } from './findings';

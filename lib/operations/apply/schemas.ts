@@ -5,7 +5,7 @@ import { ClusterSpec } from '@/lib/core/topology/spec';
 import { Numbered } from '../deploy/file/align';
 import { type Difference, SIZED_FIELDS } from '../deploy/file/fields';
 import { DeployOptions } from '../deploy/options/schema';
-import { SetupInput } from '../nodes/schemas';
+import { SetupInput } from '@/lib/operations/scaling/schemas';
 import { Id, UpgradeMethod } from '../upgrade/schemas';
 
 const Label = z.string().max(1000);

@@ -7,7 +7,7 @@ import { forgetDedicatedUsers } from '@/lib/inventory/hosts/dedicated-user';
 import { requireNodesStopped } from '@/lib/operations/deploy/attempts/public-password';
 import { optionsKey } from '@/lib/operations/deploy/options/store';
 import { requireUnlocked } from '@/lib/operations/maintenance/require-unlocked';
-import { removedNodesKey } from '@/lib/operations/nodes/removed-nodes';
+import { removedNodesKey } from '@/lib/operations/scaling/removed-nodes';
 import { requireNoneOpen } from '@/lib/operations/upgrade/queries';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

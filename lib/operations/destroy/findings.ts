@@ -4,7 +4,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import { howToDisable } from '../nodes/removed-nodes';
+import { howToDisable } from '@/lib/operations/scaling/removed-nodes';
 
 export const notDeployedByDeck: Finding = finding.error('DESTROY-NOT-OWN', {
   en: 'Deck has not deployed this cluster, so it created none of its files.',

@@ -16,7 +16,7 @@ import { storedPlan } from '@/lib/runs/stored-plan';
 import { isSameNode, nodesThat } from '@/lib/safety/next-start/affected-nodes';
 import { attemptsOf, distinct, type HostSites, sitesOfAttempts } from '../deploy/attempts/record';
 import { configuredPaths } from '../metadata-backup/paths';
-import { removedNodesOf } from '../nodes/removed-nodes';
+import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 
 /** For a cluster that is or was deployed. `isLive`: it still is, so its config files can be read. */
 export async function sitesOf(cluster: ResolvedCluster, isLive: boolean): Promise<HostSites[]> {

@@ -6,8 +6,8 @@ import { openMoves as openDirectoryMoves } from '@/lib/cluster/storage/open-move
 import { isHazard } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { deleteAside } from '@/lib/operations/destroy/finalize';
-import { deleteMoved, finalizeMoves, openMoves } from '@/lib/operations/nodes/finalize';
-import * as disks from '@/lib/operations/nodes/move-disks';
+import { deleteMoved, finalizeMoves, openMoves } from '@/lib/operations/scaling/finalize';
+import * as disks from '@/lib/operations/scaling/move-disks';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import * as uses from '@/lib/safety/deletion/find-uses';

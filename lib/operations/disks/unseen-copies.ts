@@ -6,7 +6,7 @@ import { shell } from '@/lib/core/commands/quote';
 import { refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { changedDisks, disksToMount } from '@/lib/operations/nodes/move-disks';
+import { changedDisks, disksToMount } from '@/lib/operations/scaling/move-disks';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';

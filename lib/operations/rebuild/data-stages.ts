@@ -4,7 +4,7 @@ import type { DataDirectory } from '@/lib/cluster/records/node-data';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodeStep } from '@/lib/cluster/rollout/steps';
 import type { Text } from '@/lib/core/text';
-import { replicasStage } from '@/lib/operations/nodes/place-replicas';
+import { replicasStage } from '@/lib/operations/scaling/place-replicas';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, stage, stageOf } from '@/lib/runs/steps';

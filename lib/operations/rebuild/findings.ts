@@ -9,7 +9,7 @@ import { counted } from '@/lib/core/text';
 import { declareOrWait } from '@/lib/core/topology/change-nodes-gone';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { listed } from '@/lib/operations/custom-files/findings';
-import { coldRedundancy } from '@/lib/operations/nodes/cold-chunks';
+import { coldRedundancy } from '@/lib/operations/scaling/cold-chunks';
 import { canStart, othersDown, type RebuildFacts } from './facts';
 import { asideOf, type Fate } from './fates';
 import { when } from './reinstall-findings';

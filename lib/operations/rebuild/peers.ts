@@ -15,7 +15,7 @@ import { shippedFiles } from '@/lib/operations/custom-files/shipped';
 import { arrivalsIn } from '@/lib/operations/custom-files/sources';
 import { type Survey, survey } from '@/lib/operations/custom-files/survey';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
-import { SURVEY_MS, withHosts } from '@/lib/operations/nodes/custom-files';
+import { SURVEY_MS, withHosts } from '@/lib/operations/scaling/custom-files';
 import type { HostContext } from '@/lib/runs/action';
 import { skipHost } from '@/lib/safety/next-start/learn';
 import { type InstallationRemains, installationRemains } from './remains';

@@ -5,7 +5,7 @@ import { hostAction } from '@/lib/cluster/installations/remote';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError, refusalOf } from '@/lib/core/errors';
-import { NOT_OWN } from '@/lib/operations/nodes/transfer-directories';
+import { NOT_OWN } from '@/lib/operations/scaling/transfer-directories';
 import { unmountedFindings } from './disks';
 import { listed } from './remains';
 

@@ -10,7 +10,7 @@ import { coldAmong } from '@/lib/protocols/dolphindb/read-only-chunks';
 import { type ListedChunk, listChunks } from '@/lib/protocols/dolphindb/replicas';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
-import { type Order, type Remaining, runMover, unavailable } from '../nodes/place-replicas';
+import { type Order, type Remaining, runMover, unavailable } from '@/lib/operations/scaling/place-replicas';
 import { capacityOf } from './disk-capacity';
 import { isBeingWritten, untilHealthy } from './verify';
 

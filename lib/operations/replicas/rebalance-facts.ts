@@ -24,7 +24,7 @@ import {
   localTablets,
   type Tablets,
 } from '@/lib/protocols/dolphindb/replicas';
-import { mustRun } from '../nodes/replicas';
+import { mustRun } from '@/lib/operations/scaling/replicas';
 import { capacityOf, thresholdOf } from './disk-capacity';
 
 /** The responses of the leader and the data nodes. */

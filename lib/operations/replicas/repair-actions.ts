@@ -19,7 +19,7 @@ import {
 } from '@/lib/protocols/dolphindb/replicas';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
-import { type Remaining, runMover, unavailable } from '../nodes/place-replicas';
+import { type Remaining, runMover, unavailable } from '@/lib/operations/scaling/place-replicas';
 import { type ChunkToRepair, pendingTargets, RepairArgs } from './repair-target';
 import { describeProblem, isBeingWritten, untilHealthy } from './verify';
 

@@ -6,7 +6,7 @@ import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { checkHost } from '@/lib/inventory/hosts/check-hosts';
 import { deploy } from '@/lib/operations/deploy/operation';
-import { nodes } from '@/lib/operations/nodes/operation';
+import { nodes } from '@/lib/operations/scaling/operation';
 import { review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import { afterTest } from '@/lib/testing/faults';

@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import * as registered from '@/lib/cluster/records/sources';
 import * as files from '@/lib/cluster/revisions/read-files';
 import * as backups from '@/lib/operations/metadata-backup/backup-store';
-import * as setups from '@/lib/operations/nodes/setup-store';
+import * as setups from '@/lib/operations/scaling/setup-store';
 import { put } from '@/lib/testing/local-cluster';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';

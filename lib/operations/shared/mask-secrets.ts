@@ -12,8 +12,8 @@ import { sha256 } from '@/lib/core/sha256';
 import { claimsOn, serverOf } from '@/lib/core/topology/claims';
 import { usableHosts } from '@/lib/inventory/hosts/visible';
 import { changedImages, checkContainers } from '@/lib/operations/container-repair/report';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
-import { setupView } from '@/lib/operations/nodes/view';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
+import { setupView } from '@/lib/operations/scaling/view';
 
 // Pages and routes get configuration from lib only through this file (biome.json forbids other imports). Secret
 // values are returned only for editing or comparing, which needs the operator role. An operator can write

@@ -7,8 +7,8 @@ import { AppError } from '@/lib/core/errors';
 import { uploadedFile } from '@/lib/inventory/packages/receive';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
-import { setupRecords } from '@/lib/operations/nodes/record';
-import { setSetupStore } from '@/lib/operations/nodes/setup-store';
+import { setupRecords } from '@/lib/operations/scaling/record';
+import { setSetupStore } from '@/lib/operations/scaling/setup-store';
 import { db } from '@/lib/platform/db/client';
 
 async function packageFile(packageId: string) {

@@ -19,14 +19,14 @@ import type { Text } from '@/lib/core/text';
 import { nodeLine } from '@/lib/core/topology/change-nodes-files';
 import { addressesOutside, containerPaths } from '@/lib/core/topology/compose';
 import { isMountable } from '@/lib/core/topology/mountable';
-import { compareStage, noteStage } from '@/lib/operations/nodes/plan-controllers';
-import { replaceFiles } from '@/lib/operations/nodes/replace-files';
-import { saveRowsAction } from '@/lib/operations/nodes/save-rows';
+import { compareStage, noteStage } from '@/lib/operations/scaling/plan-controllers';
+import { replaceFiles } from '@/lib/operations/scaling/replace-files';
+import { saveRowsAction } from '@/lib/operations/scaling/save-rows';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, type Plannable, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import { configStep, engineStep, filesWith, projectStep } from '../deploy/deploy-steps';
 import { deployContext, distributeStages, groupByHost } from '../deploy/plan';
-import { keyed } from '../nodes/steps';
+import { keyed } from '@/lib/operations/scaling/steps';
 import {
   type CopyContainersArgs,
   checkContainers,

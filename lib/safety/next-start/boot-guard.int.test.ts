@@ -11,7 +11,7 @@ import { onHost as connected } from '@/lib/cluster/revisions/read-files';
 import { startAgent, startController } from '@/lib/cluster/rollout/start-process';
 import { stopController } from '@/lib/cluster/rollout/stop-process';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { howToDisable } from '@/lib/operations/nodes/removed-nodes';
+import { howToDisable } from '@/lib/operations/scaling/removed-nodes';
 import { services, type UnitOperation } from '@/lib/operations/services/operation';
 import { clusterServices } from '@/lib/operations/services/services';
 import { db } from '@/lib/platform/db/client';

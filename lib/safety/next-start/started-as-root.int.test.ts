@@ -5,7 +5,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { inspectCluster, storedInspection } from '@/lib/health/inspection/inspect';
 import { deploy } from '@/lib/operations/deploy/operation';
-import { nodes } from '@/lib/operations/nodes/operation';
+import { nodes } from '@/lib/operations/scaling/operation';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { upgrade } from '@/lib/operations/upgrade/operation';

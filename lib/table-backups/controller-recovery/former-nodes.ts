@@ -10,8 +10,8 @@ import { asCannotTell, refusalOf } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
-import { peerFindings } from '@/lib/operations/nodes/presence';
-import { howToDisable } from '@/lib/operations/nodes/removed-nodes';
+import { peerFindings } from '@/lib/operations/scaling/presence';
+import { howToDisable } from '@/lib/operations/scaling/removed-nodes';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Action } from '@/lib/runs/action';
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { checkpointMetadata } from '@/lib/operations/nodes/checkpoint';
+import { checkpointMetadata } from '@/lib/operations/scaling/checkpoint';
 import { collectChunks, compareTables } from './new-controller';
 
 const { notes, restoreMetadata } = vi.hoisted(() => ({ notes: new Map(), restoreMetadata: vi.fn() }));
@@ -16,7 +16,7 @@ vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
 }));
 vi.mock('@/lib/table-backups/restore/source', () => ({ onRestoreNode: (_id, node, work) => work(node) }));
 vi.mock('@/lib/protocols/dolphindb/new-controllers', () => ({ restoreMetadata }));
-vi.mock('@/lib/operations/nodes/checkpoint', () => ({ checkpointMetadata: vi.fn() }));
+vi.mock('@/lib/operations/scaling/checkpoint', () => ({ checkpointMetadata: vi.fn() }));
 vi.mock('@/lib/protocols/dolphindb/database-tree', () => ({ databaseTree: async (node) => node.databases }));
 vi.mock('@/lib/protocols/dolphindb/replicas', () => ({
   idsHeld: async (node) => node.chunks,

@@ -11,7 +11,7 @@ import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { allowRetry } from '@/lib/core/login-guard';
 import { counted } from '@/lib/core/text';
-import { CHECKPOINT_COMMAND, checkpointMetadata } from '@/lib/operations/nodes/checkpoint';
+import { CHECKPOINT_COMMAND, checkpointMetadata } from '@/lib/operations/scaling/checkpoint';
 import { Storage } from '@/lib/operations/replicas/health/snapshot';
 import { changeServerRight, createServerAccount } from '@/lib/protocols/dolphindb/accounts';
 import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';

@@ -5,7 +5,7 @@ import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
-import { removedNodesOf } from '@/lib/operations/nodes/removed-nodes';
+import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 import { examineWhole } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';

@@ -2,7 +2,7 @@ import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { groupBy } from '@/lib/core/group-by';
-import { keyed } from '@/lib/operations/nodes/steps';
+import { keyed } from '@/lib/operations/scaling/steps';
 import type { PlanStage } from '@/lib/runs/plan';
 import { stage, stepOn } from '@/lib/runs/steps';
 import { downloadCopy } from '@/lib/table-backups/offsite/fetch-action';

@@ -5,7 +5,7 @@ import { freshState } from '@/lib/cluster/state/fresh';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { rebuilt } from '@/lib/core/topology/migrations';
-import { requireUnseen } from '@/lib/operations/nodes/presence';
+import { requireUnseen } from '@/lib/operations/scaling/presence';
 import { type Operation, review } from '@/lib/operations/operation';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { db } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { peerFindings, presenceOf } from '@/lib/operations/nodes/presence';
+import { peerFindings, presenceOf } from '@/lib/operations/scaling/presence';
 import { gatherReinstall } from '@/lib/operations/rebuild/reinstall-facts';
 import { stillRunning } from '@/lib/table-backups/controller-recovery/former-nodes';
 

@@ -3,7 +3,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Finding, isHazard } from '@/lib/core/finding';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
 import { goneFindings } from '@/lib/core/topology/change-nodes-gone';
-import { SetupInput } from '@/lib/operations/nodes/schemas';
+import { SetupInput } from '@/lib/operations/scaling/schemas';
 import { type Case, decide, type Operation } from '@/lib/operations/operation';
 import { downtimeFindings } from '@/lib/operations/review/downtime';
 import { outlookOf } from '@/lib/operations/review/outlook';

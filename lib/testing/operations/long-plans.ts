@@ -3,7 +3,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
 import { recordRevision } from '@/lib/operations/configure/record-revision';
-import { replicasStage } from '@/lib/operations/nodes/place-replicas';
+import { replicasStage } from '@/lib/operations/scaling/place-replicas';
 import { allActions } from '@/lib/registry/actions';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import type { Plan, PlanStage } from '@/lib/runs/plan';

@@ -6,7 +6,7 @@ import type { HostSpec } from '@/lib/core/topology/spec';
 import { hostAddress } from '@/lib/api/names/select';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import type { Scaling } from '@/lib/api/requests/scaling';
-import { targetsOf } from '@/lib/operations/nodes/node-addresses';
+import { targetsOf } from '@/lib/operations/scaling/node-addresses';
 import { requireCapability } from '@/lib/state/refusals/layout';
 import { hostKeyFlags, loginFlags } from '../../commands/clusters';
 import { UsageError } from '../../usage-error';

@@ -11,7 +11,7 @@ import { expectations } from '@/lib/monitoring/state/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import type { ClusterPoller } from '@/lib/monitoring/status/poller';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
-import { findUnfinishedChange } from '@/lib/operations/nodes/unfinished-change';
+import { findUnfinishedChange } from '@/lib/operations/scaling/unfinished-change';
 import { checkAfterChange } from '@/lib/operations/replicas/health/job';
 import { dormantControllers, isAnyRunning } from '../removed-nodes';
 import { probeAgain } from '../rounds';

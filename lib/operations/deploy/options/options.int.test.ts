@@ -7,7 +7,7 @@ import { forgetDedicatedUsers } from '@/lib/inventory/hosts/dedicated-user';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
-import { nodes } from '@/lib/operations/nodes/operation';
+import { nodes } from '@/lib/operations/scaling/operation';
 import { review } from '@/lib/operations/operation';
 import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';

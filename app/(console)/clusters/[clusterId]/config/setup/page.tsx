@@ -1,12 +1,12 @@
 import type { Metadata } from 'next';
-import { SetupEditor } from '@/components/operations/nodes/setup-editor';
+import { SetupEditor } from '@/components/operations/scaling/setup-editor';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { publicError } from '@/lib/core/http/http';
 import { defaultRemedies, withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import { CHANGE_CODES } from '@/lib/core/topology/change-nodes-findings';
 import { pageUser } from '@/lib/identity/auth/session';
-import { nodesOfRevision } from '@/lib/operations/nodes/restore-revision';
+import { nodesOfRevision } from '@/lib/operations/scaling/restore-revision';
 import { shownSetup } from '@/lib/operations/shared/mask-secrets';
 import { clusterOr404 } from '../../cluster';
 

@@ -5,7 +5,7 @@ import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { namesOf } from '@/lib/core/topology/nodes';
-import type { UnfinishedChange } from '@/lib/operations/nodes/schemas';
+import type { UnfinishedChange } from '@/lib/operations/scaling/schemas';
 
 interface Props {
   clusterId: string;

@@ -17,7 +17,7 @@ import { counted, type Text } from '@/lib/core/text';
 import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 import type { Back } from './change-dialog';
 import { ChangePanel } from './change-panel';
 import { type Migration, migrationsOf, moveOf } from './migrations';

@@ -10,7 +10,7 @@ import { nextHostName, suggestHostNodes } from '@/lib/core/topology/change-nodes
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { type SizedNode, withSizedNodes } from '@/lib/core/topology/change-nodes-memory';
 import type { HostSpec } from '@/lib/core/topology/spec';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 import { countProblem } from './field-problems';
 import { NoHostsNotice } from './no-hosts-notice';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';

@@ -7,7 +7,7 @@ import { FindingList } from '@/components/ui/finding-list';
 import { useT } from '@/lib/core/i18n/client';
 import { changeMethod, withLedNodes } from '@/lib/core/topology/change-nodes';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
-import { consequencesOf } from '@/lib/operations/nodes/consequences';
+import { consequencesOf } from '@/lib/operations/scaling/consequences';
 import type { NodeChangeProps } from './node-change-dialog';
 
 type Props = NodeChangeProps & { selected: string[] };

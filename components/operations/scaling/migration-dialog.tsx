@@ -10,7 +10,7 @@ import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
-import { locationsOf, targetsOf } from '@/lib/operations/nodes/node-addresses';
+import { locationsOf, targetsOf } from '@/lib/operations/scaling/node-addresses';
 import { ChangeDiagram } from './change-diagram';
 import type { Migration } from './migrations';
 import { NoHostsNotice } from './no-hosts-notice';

@@ -13,7 +13,7 @@ import { type SizedNode, withSizedNodes } from '@/lib/core/topology/change-nodes
 import { isWorker } from '@/lib/core/topology/nodes';
 import { roleWords } from '@/lib/core/topology/role-words';
 import type { Role } from '@/lib/core/topology/spec';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 import { countProblem } from './field-problems';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
 import { besideRows, NodeRows } from './node-rows';

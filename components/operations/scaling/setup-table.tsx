@@ -14,7 +14,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { roleWords } from '@/lib/core/topology/role-words';
 import type { NodeSpec } from '@/lib/core/topology/spec';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 import { type How, HowBadge, howOf } from './change-diagram';
 
 interface Props {

@@ -11,7 +11,7 @@ import {
 } from '@/lib/core/topology/migrations';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import type { HostSpec } from '@/lib/core/topology/spec';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 
 /** A button that fills the editor once hosts are chosen. */
 export interface Migration {

@@ -10,7 +10,7 @@ import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 
 /** Props of the dialogs that add to the pending change. */
 export interface NodeChangeProps {

@@ -13,7 +13,7 @@ import type { RoleName } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
 import { type ChangeMethod, changeMethod, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { isWorker, nodesOf } from '@/lib/core/topology/nodes';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { SetupView } from '@/lib/operations/scaling/schemas';
 import type { InputOf, ShownOf } from '@/lib/registry/kinds';
 import { RestoredParts } from './restored-parts';
 
