@@ -9,7 +9,7 @@ import { askControllers } from '@/lib/cluster/installations/sessions/controllers
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { freshState } from '@/lib/cluster/state/fresh';
+import { freshState } from '@/lib/cluster/observe/fresh';
 import { tokensOf } from '@/lib/core/consent';
 import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';

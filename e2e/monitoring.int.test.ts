@@ -8,7 +8,7 @@ import { GET } from '@/app/metrics/route';
 import { dataPath } from '@/lib/core/env';
 import { metricNames } from '@/lib/core/perf-columns';
 import { type Job, jobStates, startJob } from '@/lib/core/scheduler/scheduler';
-import { loadExpectations } from '@/lib/monitoring/state/planned-stops';
+import { loadExpectations } from '@/lib/monitoring/last-known/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { newNode } from '@/lib/monitoring/streams/state';
 import { allStreams } from '@/lib/monitoring/streams/store';

@@ -32,7 +32,7 @@ import {
   storedText,
 } from './open-release.ts';
 
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 
 const COMMIT = '8390b43';
 const MOVE = 'cmyeh7g82000eg07dyslbb14r';

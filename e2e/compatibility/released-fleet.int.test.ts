@@ -57,7 +57,7 @@ const at = (time: string): number => Date.parse(`2026-12-29T${time}Z`);
 
 const dir = path.join(dirForFile('deck-released-'), COMMIT);
 const openRelease = releaseOpener();
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 vi.mock('@/lib/operations/start-stop/stray-holds', async (original) => ({
   ...(await original<object>()),
   findHolds: async () => undefined,

@@ -27,7 +27,7 @@ import {
   storedText,
 } from './open-release.ts';
 
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 
 const COMMIT = '0023e1b';
 

@@ -35,7 +35,7 @@ import {
   storedText,
 } from './open-release.ts';
 
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 
 const COMMIT = '7069c80';
 const CLUSTER = 'cmybveyzh000jey7dsgmhhdk9';

@@ -7,7 +7,7 @@ import { closeAll } from '@/lib/core/async/shutdown';
 import { forbids, isHazard } from '@/lib/core/finding';
 import { checkNow } from '@/lib/health/check-now';
 import { healthOf } from '@/lib/health/health';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { onStatusChange, statusOf } from '@/lib/monitoring/status/status';

@@ -4,7 +4,7 @@ import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { sampleClocks, watchForJumps } from '@/lib/inventory/hosts/clocks';
-import { loadExpectations, noteRun } from '@/lib/monitoring/state/planned-stops';
+import { loadExpectations, noteRun } from '@/lib/monitoring/last-known/planned-stops';
 import { showAlerts } from '@/lib/monitoring/status/manager';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { SWEEP_MS } from '@/lib/monitoring/streams/pace';

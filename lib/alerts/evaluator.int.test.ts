@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { expectations, loadExpectations, noteRun } from '@/lib/monitoring/state/planned-stops';
+import { expectations, loadExpectations, noteRun } from '@/lib/monitoring/last-known/planned-stops';
 import type { NodeHealth } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';

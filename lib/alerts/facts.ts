@@ -9,7 +9,7 @@ import { clocksOf } from '@/lib/inventory/hosts/clocks';
 import { forNodes, ofMember } from '@/lib/inventory/hosts/node-address';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 import { probeResults } from '@/lib/monitoring/probes/results';
-import { lastDriftReport, lastStarts } from '@/lib/monitoring/state/reports';
+import { lastDriftReport, lastStarts } from '@/lib/monitoring/last-known/reports';
 import { streamsOf } from '@/lib/monitoring/streams/store';
 import { scheduleState } from '@/lib/operations/metadata-backup/schedule-state';
 import { backupTroubles } from '@/lib/operations/metadata-backup/watch';

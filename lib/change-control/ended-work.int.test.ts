@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeEach, expect, test, vi } from 'vitest';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { waitingWorkFindings } from '@/lib/operations/review/ended-work';
 import { db } from '@/lib/platform/db/client';
 import { operations } from '@/lib/registry/kinds';

@@ -1,7 +1,7 @@
 // A freeze can pause a running operation before its next stop. Deck resumes the run when the freeze has ended.
 import 'server-only';
-import { requestOf } from '@/lib/cluster/state/planned';
-import { recordedLayout } from '@/lib/cluster/state/recorded';
+import { requestOf } from '@/lib/cluster/observe/planned';
+import { recordedLayout } from '@/lib/cluster/observe/recorded';
 import { AppError } from '@/lib/core/errors';
 import { zoned } from '@/lib/core/format/zones';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@ import { onShutdown } from '@/lib/core/async/shutdown';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
 import { onAccessChange } from '@/lib/inventory/hosts/access-changes';
 import { probeResults } from '@/lib/monitoring/probes/results';
-import { noteOutages } from '@/lib/monitoring/state/outage-history';
+import { noteOutages } from '@/lib/monitoring/last-known/outage-history';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import { onStatusChange } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';

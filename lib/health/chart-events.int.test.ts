@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { noteOutages } from '@/lib/monitoring/state/outage-history';
+import { noteOutages } from '@/lib/monitoring/last-known/outage-history';
 import { forgetLeader, noteLeader, saveLeaders } from '@/lib/monitoring/status/leader-history';
 import { db } from '@/lib/platform/db/client';
 import { newCluster } from '@/lib/testing/runs/database';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { Gauge, Registry } from 'prom-client';
-import { stopTimes } from '@/lib/monitoring/state/planned-stops';
+import { stopTimes } from '@/lib/monitoring/last-known/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { recentHealth } from './health';
 import { addStateMetrics } from './state-metrics';

@@ -10,7 +10,7 @@ import { noteLost } from '@/lib/cluster/records/lost-hosts';
 import { setLease } from '@/lib/core/lease';
 import { logger } from '@/lib/core/logger';
 import { probeResults } from '@/lib/monitoring/probes/results';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { watchedClusters } from '@/lib/monitoring/status/inventory';
 import { changeTracker, db } from '@/lib/platform/db/client';
 import { statusWith } from '@/lib/testing/alerts/scene';

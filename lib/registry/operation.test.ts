@@ -13,7 +13,7 @@ vi.mock('@/lib/safety/state-guard', () => ({
 vi.mock('@/lib/cluster/records/resolve-cluster');
 vi.mock('@/lib/cluster/compatibility/check', () => ({ compatibilityFindings: async () => [] }));
 vi.mock('@/lib/inventory/hosts/connections');
-vi.mock('@/lib/cluster/state/fresh', () => ({
+vi.mock('@/lib/cluster/observe/fresh', () => ({
   freshState: async () => ({ hosts: [], nodes: [], placements: [], unfinished: [] }),
 }));
 vi.mock('@/lib/operations/review/arrivals', () => ({ arrivalFindings: async () => [] }));

@@ -20,7 +20,7 @@ import { withDatabase } from '@/lib/testing/runs/with-database';
 import { allActions } from './actions';
 
 // The hosts of this cluster do not exist.
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: vi.fn(async () => []), preflight: async () => [] }));
 
 let clusterId: string;

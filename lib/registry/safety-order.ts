@@ -1,6 +1,6 @@
 // Everything that can keep a run from starting or going on, in the order in which it applies.
 import 'server-only';
-import type { UnfinishedReader } from '@/lib/cluster/state/unfinished';
+import type { UnfinishedReader } from '@/lib/cluster/observe/unfinished';
 import { pausedLosses } from '@/lib/cluster/workloads/paused-losses';
 import { workHooks } from '@/lib/cluster/workloads/run-hooks';
 import { keptPartitionsRule } from '@/lib/partitions/drop/kept';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import * as states from '@/lib/cluster/state/fresh';
+import * as states from '@/lib/cluster/observe/fresh';
 import { tokensOf } from '@/lib/core/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@ import { vi } from 'vitest';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import * as nodeData from '@/lib/cluster/records/node-data';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
-import * as peers from '@/lib/cluster/state/peers';
+import * as peers from '@/lib/cluster/observe/peers';
 import { AppError } from '@/lib/core/errors';
 import { sightWatches } from '@/lib/health/probes/hosts/sight';
 import { noteReadiness } from '@/lib/health/probes/node-readiness';

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import type { NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
 import type { Routing } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
@@ -22,7 +22,7 @@ import { createSilence } from '../rules/silences';
 import { deliverDue } from './deliver';
 import { queueFollowUps } from './follow-ups';
 
-vi.mock('@/lib/monitoring/state/observed', { spy: true });
+vi.mock('@/lib/monitoring/last-known/observed', { spy: true });
 
 const anna = { userName: 'anna' };
 const common = { enabled: true, severity: 'info', language: 'en' } as const;

@@ -1,7 +1,7 @@
 import 'server-only';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import type { Remedy, Text } from '@/lib/core/text';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import type { Answers, Effect } from '@/lib/state/answers';
 import type { NodeState } from '@/lib/state/types';
 import { incidentBehind, occurrenceOf } from '../checks/causes';

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { obstaclesTo } from '@/lib/change-control/obstacles';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
@@ -16,7 +16,7 @@ import { endedRuns } from '../observe/ended-runs';
 import { openIncidents } from './queries';
 import { storeEvents } from './store';
 
-vi.mock('@/lib/monitoring/state/observed', { spy: true });
+vi.mock('@/lib/monitoring/last-known/observed', { spy: true });
 
 const text = (en) => ({ en, zh: en });
 let clusterId: string;

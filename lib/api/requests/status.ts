@@ -5,7 +5,7 @@ import type { Access } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { healthIfKnown } from '@/lib/health/health';
 import type { Health as Assessed } from '@/lib/health/types';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { countsAsRunning, liveState } from '@/lib/monitoring/status/live-state';
 import { refreshStatus, statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { updateMaintenance } from '@/lib/cluster/records/maintenance';
-import { registerReaders } from '@/lib/cluster/state/unfinished';
+import { registerReaders } from '@/lib/cluster/observe/unfinished';
 import { AppError } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
 import type { RoleName } from '@/lib/core/roles';

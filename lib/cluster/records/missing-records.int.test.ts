@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
 import { sharedReport } from '@/lib/cluster/compatibility/download';
-import { recordedLayout } from '@/lib/cluster/state/recorded';
+import { recordedLayout } from '@/lib/cluster/observe/recorded';
 import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { newCluster } from '@/lib/testing/runs/database';

@@ -1,7 +1,7 @@
 // What the probes must leave to a run: only the nodes and files that it is changing.
 import 'server-only';
-import { halfChanged } from '@/lib/cluster/state/active-run';
-import { recordedLayout } from '@/lib/cluster/state/recorded';
+import { halfChanged } from '@/lib/cluster/observe/active-run';
+import { recordedLayout } from '@/lib/cluster/observe/recorded';
 import { credible } from '@/lib/core/clock';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';

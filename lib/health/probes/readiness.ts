@@ -20,7 +20,7 @@ import { sha256 } from '@/lib/core/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { namesOf } from '@/lib/core/topology/nodes';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { unitsTurnedOff } from '@/lib/operations/services/boot-check';
 import { skipHost } from '@/lib/safety/next-start/learn';

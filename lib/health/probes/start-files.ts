@@ -8,7 +8,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { probeNote, saveProbeNote } from '@/lib/cluster/records/probe-notes';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';

@@ -5,7 +5,7 @@ import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { getCluster } from '@/lib/cluster/records/queries';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { UpdateDraftInput } from '@/lib/cluster/records/schemas';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { forbids } from '@/lib/core/finding';
 import { mergeFindings } from '@/lib/core/merge-findings';
 import { addLicence } from '@/lib/inventory/licences/licences';

@@ -3,7 +3,7 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { startAlerts } from '@/lib/alerts/boot';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
 import { closeAll } from '@/lib/core/async/shutdown';
 import { forbids, isHazard } from '@/lib/core/finding';

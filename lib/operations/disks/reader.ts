@@ -1,6 +1,6 @@
 import 'server-only';
-import { describeRun, isStopped } from '@/lib/cluster/state/stopped-runs';
-import type { UnfinishedReader } from '@/lib/cluster/state/unfinished';
+import { describeRun, isStopped } from '@/lib/cluster/observe/stopped-runs';
+import type { UnfinishedReader } from '@/lib/cluster/observe/unfinished';
 import { Move } from '@/lib/cluster/storage/move';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
 import { db } from '@/lib/platform/db/client';

@@ -5,7 +5,7 @@ import { appendFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileS
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readFacts } from '@/lib/alerts/facts';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';

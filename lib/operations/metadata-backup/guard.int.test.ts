@@ -3,8 +3,8 @@
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { noteLost } from '@/lib/cluster/records/lost-hosts';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { recordedState } from '@/lib/cluster/state/recorded';
-import { registerReaders } from '@/lib/cluster/state/unfinished';
+import { recordedState } from '@/lib/cluster/observe/recorded';
+import { registerReaders } from '@/lib/cluster/observe/unfinished';
 import { finding } from '@/lib/core/make-finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';
@@ -30,7 +30,7 @@ import { BackupSettings } from './schemas';
 import { dueClusters, storeBackupSettings } from './settings';
 import { getBackup } from './store';
 
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 
 /** Nothing listens there. */
 const addresses = ['127.0.0.5', '127.0.0.6', '127.0.0.7'];

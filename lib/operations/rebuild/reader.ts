@@ -1,6 +1,6 @@
 import 'server-only';
-import { describeRun } from '@/lib/cluster/state/stopped-runs';
-import type { UnfinishedReader } from '@/lib/cluster/state/unfinished';
+import { describeRun } from '@/lib/cluster/observe/stopped-runs';
+import type { UnfinishedReader } from '@/lib/cluster/observe/unfinished';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { oldestFirst } from '@/lib/runs/order';

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import * as peers from '@/lib/cluster/state/peers';
-import * as planned from '@/lib/cluster/state/planned';
+import * as peers from '@/lib/cluster/observe/peers';
+import * as planned from '@/lib/cluster/observe/planned';
 import { isHazard } from '@/lib/core/finding';
 import { soundState } from '@/lib/state/layout';
 import { withStopped } from '@/lib/state/transitions';

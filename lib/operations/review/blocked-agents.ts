@@ -2,8 +2,8 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { askPeer } from '@/lib/cluster/state/peers';
-import { requestOf } from '@/lib/cluster/state/planned';
+import { askPeer } from '@/lib/cluster/observe/peers';
+import { requestOf } from '@/lib/cluster/observe/planned';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Plan } from '@/lib/runs/plan';

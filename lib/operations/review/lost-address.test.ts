@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import * as planned from '@/lib/cluster/state/planned';
+import * as planned from '@/lib/cluster/observe/planned';
 import { lostAddressFindings, withPresentLabels } from './lost-address';
 
 const lost = { id: 'h1', address: '10.0.0.1', sshAddress: '10.0.0.9', lacksAddress: true };

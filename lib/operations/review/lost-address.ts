@@ -1,5 +1,5 @@
 // Findings and step labels for a host that no longer has its nodes' address. Pure.
-import { requestOf } from '@/lib/cluster/state/planned';
+import { requestOf } from '@/lib/cluster/observe/planned';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Plan } from '@/lib/runs/plan';

@@ -5,7 +5,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import * as processes from '@/lib/cluster/installations/process/processes';
 import * as sessions from '@/lib/cluster/installations/sessions/with-session';
 import { nodesIn } from '@/lib/cluster/records/layout';
-import * as peers from '@/lib/cluster/state/peers';
+import * as peers from '@/lib/cluster/observe/peers';
 import { forbids } from '@/lib/core/finding';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';

@@ -4,7 +4,7 @@ import * as watch from '@/lib/cluster/installations/process/node-watch';
 import * as leaders from '@/lib/cluster/installations/sessions/leader';
 import * as sessions from '@/lib/cluster/installations/sessions/with-session';
 import * as starts from '@/lib/cluster/rollout/start-process';
-import * as peers from '@/lib/cluster/state/peers';
+import * as peers from '@/lib/cluster/observe/peers';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';

@@ -7,7 +7,7 @@ import { askLeader } from '@/lib/cluster/installations/sessions/leader';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import { declaredLostOf } from '@/lib/cluster/records/lost-hosts';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { askPeers, type PeerReport } from '@/lib/cluster/state/peers';
+import { askPeers, type PeerReport } from '@/lib/cluster/observe/peers';
 import { shell } from '@/lib/core/commands/quote';
 import { refusalOf, toAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { describeRun } from '@/lib/cluster/state/stopped-runs';
-import { allAliases, type UnfinishedReader } from '@/lib/cluster/state/unfinished';
+import { describeRun } from '@/lib/cluster/observe/stopped-runs';
+import { allAliases, type UnfinishedReader } from '@/lib/cluster/observe/unfinished';
 import { hasMajority } from '@/lib/core/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';

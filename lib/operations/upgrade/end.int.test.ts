@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { tokensOf } from '@/lib/core/consent';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { begin, review } from '@/lib/operations/operation';
@@ -41,7 +41,7 @@ const factsOf = (host: string, dir: string): InstallationFacts => {
 };
 // The hosts in this test do not exist.
 vi.mock('@/lib/cluster/plugins/inventory', () => ({ clusterPlugins: async () => ({ nodes: [] }) }));
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: async () => [], preflight: async () => [] }));
 vi.mock('./checks/gather-hosts', () => ({
   async gatherInstallations(all: { address: string; dir: string }[]) {

@@ -21,7 +21,7 @@ import { rollback } from './rollback';
 
 const leader = vi.hoisted(() => ({ says: undefined as unknown }));
 // The hosts in this test do not exist.
-vi.mock('@/lib/cluster/state/fresh', () => import('@/lib/testing/unobserved'));
+vi.mock('@/lib/cluster/observe/fresh', () => import('@/lib/testing/unobserved'));
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: async () => [], preflight: async () => [] }));
 vi.mock('@/lib/cluster/records/console-account', () => ({ consoleAccount: async () => ({}) }));
 vi.mock('@/lib/protocols/dolphindb/with-leader', () => ({

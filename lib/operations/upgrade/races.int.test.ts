@@ -1,7 +1,7 @@
 // @needs hosts=0
 
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { poll } from '@/lib/cluster/installations/wait';
-import { presuming } from '@/lib/cluster/state/presume';
+import { presuming } from '@/lib/cluster/observe/presume';
 import { afresh, askingOnce } from '@/lib/core/async/answers';
 import { progressReporter } from '@/lib/core/async/progress';
 import { localContext } from '@/lib/testing/local-host';

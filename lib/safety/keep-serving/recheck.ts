@@ -4,7 +4,7 @@ import { poll } from '@/lib/cluster/installations/wait';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkOperation } from '@/lib/cluster/rollout/check-operation';
 import { stoppedBy } from '@/lib/cluster/rollout/plan-position';
-import { freshState } from '@/lib/cluster/state/fresh';
+import { freshState } from '@/lib/cluster/observe/fresh';
 import { type Downtime, downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { refusalOf } from '@/lib/core/errors';
 import { type Finding, isQuestion } from '@/lib/core/finding';

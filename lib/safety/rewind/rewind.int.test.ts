@@ -4,7 +4,7 @@ import { dataRecords } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setSources, sources } from '@/lib/cluster/records/sources';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
-import { recordedState } from '@/lib/cluster/state/recorded';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import type { Finding } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { restartOperationFor } from '@/lib/operations/configure/restart';

@@ -1,5 +1,5 @@
-import { describeRun } from '@/lib/cluster/state/stopped-runs';
-import { allAliases, type UnfinishedReader } from '@/lib/cluster/state/unfinished';
+import { describeRun } from '@/lib/cluster/observe/stopped-runs';
+import { allAliases, type UnfinishedReader } from '@/lib/cluster/observe/unfinished';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { newestFirst } from '@/lib/runs/order';

@@ -7,7 +7,7 @@ import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import * as revisions from '@/lib/cluster/revisions/store';
-import * as peers from '@/lib/cluster/state/peers';
+import * as peers from '@/lib/cluster/observe/peers';
 import { AppError } from '@/lib/core/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as targets from '@/lib/inventory/hosts/target';

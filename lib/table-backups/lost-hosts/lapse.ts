@@ -5,7 +5,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { forbids } from '@/lib/core/finding';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { isKnownUp } from '@/lib/state/condition';

@@ -1,7 +1,7 @@
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { NodeSpec } from '@/lib/core/topology/spec';
-import { withObservations } from '@/lib/monitoring/state/build';
-import type { Observations } from '@/lib/monitoring/state/observations';
+import { withObservations } from '@/lib/monitoring/last-known/build';
+import type { Observations } from '@/lib/monitoring/last-known/observations';
 import { mergeStatus } from '@/lib/monitoring/status/merge';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { conditionOf } from '@/lib/state/condition';

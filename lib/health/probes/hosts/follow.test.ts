@@ -1,11 +1,11 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { expectations } from '@/lib/monitoring/state/planned-stops';
+import { expectations } from '@/lib/monitoring/last-known/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { probeAgain } from '../rounds';
 import { Follower } from './follow';
 
 vi.mock('@/lib/monitoring/outages/outages', () => ({ outagesOf: async () => [] }));
-vi.mock('@/lib/monitoring/state/planned-stops', () => ({ expectations: vi.fn() }));
+vi.mock('@/lib/monitoring/last-known/planned-stops', () => ({ expectations: vi.fn() }));
 vi.mock('@/lib/monitoring/status/hub', () => ({ statusHub: vi.fn() }));
 vi.mock('@/lib/operations/scaling/unfinished-change', () => ({ findUnfinishedChange: async () => undefined }));
 vi.mock('@/lib/operations/replicas/health/job', () => ({ checkAfterChange: async () => true }));

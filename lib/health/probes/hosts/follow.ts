@@ -7,7 +7,7 @@ import { holdsData } from '@/lib/core/topology/roles';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { type Sightings, sightingsOf } from '@/lib/monitoring/probes/sightings';
-import { expectations } from '@/lib/monitoring/state/planned-stops';
+import { expectations } from '@/lib/monitoring/last-known/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import type { ClusterPoller } from '@/lib/monitoring/status/poller';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';

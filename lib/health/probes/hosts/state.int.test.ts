@@ -11,7 +11,7 @@ import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { keepHostConnections } from '@/lib/inventory/hosts/connections';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { onStatusChange, statusOf } from '@/lib/monitoring/status/status';
 import { checkReplicas, storedReplicaReport } from '@/lib/operations/replicas/health/check';

@@ -8,7 +8,7 @@ import { monitoredCluster, type ResolvedCluster } from '@/lib/cluster/records/re
 import { cannotTellOf } from '@/lib/core/cannot-tell';
 import { isAppError } from '@/lib/core/errors';
 import { type ProbeOutcome, type ProbeProblem, probeResults } from '@/lib/monitoring/probes/results';
-import { observedState } from '@/lib/monitoring/state/observed';
+import { observedState } from '@/lib/monitoring/last-known/observed';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
