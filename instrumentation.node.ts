@@ -12,9 +12,9 @@ import { startDatabaseWatch } from '@/lib/deck-recovery/standby/database-outage'
 import { becomeActive, type Term } from '@/lib/deck-recovery/standby/election';
 import { startHeartbeat } from '@/lib/deck-recovery/standby/heartbeat';
 import { dataPath, settingFaults } from '@/lib/core/env';
-import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
+import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
-import { finishLogins } from '@/lib/core/login-guard';
+import { finishLogins } from '@/lib/core/access/login-guard';
 import { deckVersion } from '@/lib/core/version';
 import { startAuditIndex } from '@/lib/audit-search/search-index';
 import { startHealthChecks } from '@/lib/health/boot';

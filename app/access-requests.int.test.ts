@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { type RoleName, roles } from '@/lib/core/roles';
+import { type RoleName, roles } from '@/lib/core/access/roles';
 import { handleConsole } from '@/lib/api/console';
 import { allRequests } from '@/lib/api/requests';
 import { signOut } from '@/lib/identity/auth/sign-out';

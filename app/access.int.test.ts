@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { hasRole, type RoleName, roles } from '@/lib/core/roles';
+import { hasRole, type RoleName, roles } from '@/lib/core/access/roles';
 import { allActions } from '@/lib/registry/actions';
 import { addToken } from '@/lib/testing/access/api';
 import { allEntries } from '@/lib/testing/access/entries';

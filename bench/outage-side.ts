@@ -10,7 +10,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/observe/fresh';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { cancelRun } from '@/lib/runs/cancel';

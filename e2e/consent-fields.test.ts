@@ -6,9 +6,9 @@ import {
   whyNotYet,
   withCause,
 } from '@/components/operations/review/consent-fields';
-import { openQuestions } from '@/lib/core/consent';
-import { finding } from '@/lib/core/make-finding';
-import { byCause } from '@/lib/core/merge-findings';
+import { openQuestions } from '@/lib/core/findings/consent';
+import { finding } from '@/lib/core/findings/make-finding';
+import { byCause } from '@/lib/core/findings/merge-findings';
 
 const routine = finding.warning('OPERATE-AWAY', { en: 'away', zh: '', accept: 'read', routine: true });
 const hazard = (en: string) =>

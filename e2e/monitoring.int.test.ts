@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { GET } from '@/app/metrics/route';
 import { dataPath } from '@/lib/core/env';
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import { type Job, jobStates, startJob } from '@/lib/core/scheduler/scheduler';
 import { loadExpectations } from '@/lib/monitoring/last-known/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import pMap from 'p-map';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { type DatabaseEnv, query } from '@/lib/testing/test-database';
 import { leaderSite } from './faults/cluster.ts';
 import { leanCluster } from './support/arrange.ts';

@@ -1,5 +1,5 @@
 import { notFound } from 'next/navigation';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 
 /** Returns the result, or shows the "not found" page if the item does not exist. */
 export const or404 = <T>(reading: Promise<T>): Promise<T> =>

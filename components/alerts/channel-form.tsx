@@ -8,7 +8,7 @@ import type { ChannelRow } from '@/lib/alerts/channels/channel-schemas';
 import { savedChannel } from '@/lib/alerts/channels/saved';
 import { severities } from '@/lib/alerts/severity';
 import { useLocale, useT } from '@/lib/core/i18n/client';
-import { hostFieldProblem } from '@/lib/core/symptoms';
+import { hostFieldProblem } from '@/lib/core/errors/symptoms';
 import { draftOf, inputOf } from './channel-draft';
 import { EmailFields } from './email-fields';
 import type { Clusters } from './routing-choices';

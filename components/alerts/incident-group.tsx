@@ -3,7 +3,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
-import { withEnvironment } from '@/lib/core/cluster-environment';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 import { IncidentTable } from './incident-table';
 import { useRules } from './rule-texts';

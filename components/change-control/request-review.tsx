@@ -12,7 +12,7 @@ import { Panel } from '@/components/ui/panel';
 import type { StoredReview } from '@/lib/change-control/schemas';
 import { reviewWords } from '@/lib/change-control/state-names';
 import { mergeSameDiffs } from '@/lib/cluster/revisions/same-diffs';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { useReviewNow, type Which } from './use-review-now';

@@ -2,7 +2,7 @@
 
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { counted, type Text } from '@/lib/core/text';
 import type { RaftMembers } from '@/lib/monitoring/status/types';
 import { type QuorumMargin, quorumMargin } from '@/lib/state/condition';

@@ -10,7 +10,7 @@ import { Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { counted, type Text } from '@/lib/core/text';
 import type { Attention, HealthSummary } from '@/lib/health/types';
 import { configWords } from '@/lib/health/words';

@@ -3,7 +3,7 @@ import { type Query, QueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useEffect, useTransition } from 'react';
 import { retryPage } from '@/lib/core/http/retry-page';
-import { type Change, concerns, merged, type SentChange } from '@/lib/core/subjects';
+import { type Change, concerns, merged, type SentChange } from '@/lib/core/changes/subjects';
 import { outdatesPage } from './page-subjects';
 import { tabTime } from './tab-clock';
 

@@ -1,4 +1,4 @@
-import { type Change, clusterSubjects, concerns, type Subject } from '@/lib/core/subjects';
+import { type Change, clusterSubjects, concerns, type Subject } from '@/lib/core/changes/subjects';
 
 /** Every page has the user's role and the notices about Deck and about approvals. */
 const FRAME: Subject[] = ['users', 'settings', 'approvals'];

@@ -2,8 +2,8 @@
 
 import { useRef } from 'react';
 import type { Outdated } from '@/components/ui/conflict';
-import { canonicalJson } from '@/lib/core/differences';
-import { versionOf } from '@/lib/core/versions';
+import { canonicalJson } from '@/lib/core/changes/differences';
+import { versionOf } from '@/lib/core/changes/versions';
 import type { Replaced, ResultOf, SaveName } from '@/lib/api/requests';
 import { post } from './requests';
 import type { Action, Noted } from './use-action';

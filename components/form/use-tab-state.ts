@@ -1,7 +1,7 @@
 'use client';
 
 import { useCallback, useSyncExternalStore } from 'react';
-import { setTabValue, tabValue, watchTabValues } from '@/lib/core/tab-storage';
+import { setTabValue, tabValue, watchTabValues } from '@/lib/core/browser/tab-storage';
 
 /**
  * Returns the value that this browser tab stores under a key, and its setter. The value survives navigation and

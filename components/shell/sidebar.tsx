@@ -12,7 +12,7 @@ import {
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { SearchButton } from '@/components/search/search-button';
-import type { Access } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { deckVersion } from '@/lib/core/version';
 import { navigation } from '@/lib/search/navigation';

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect } from 'react';
 import { tabQueries } from '@/components/form/outdate';
-import { claimTab, followSignOut, releaseTabs } from '@/lib/core/tab-storage';
+import { claimTab, followSignOut, releaseTabs } from '@/lib/core/browser/tab-storage';
 
 /** Keeps what the tab stored and cached for one user from the next. Give it the user's id as its key. */
 export function TabOwner({ userId, children }: { userId: string; children: ReactNode }) {

@@ -1,7 +1,7 @@
 'use client';
 
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
-import { type Difference, differences, isSecretMark } from '@/lib/core/differences';
+import { type Difference, differences, isSecretMark } from '@/lib/core/changes/differences';
 import { useT } from '@/lib/core/i18n/client';
 import { Button } from './button';
 import { Differences } from './differences';

@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import type { Difference } from '@/lib/core/differences';
+import type { Difference } from '@/lib/core/changes/differences';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { pathWords, valueWords } from '@/lib/platform/audit/details';

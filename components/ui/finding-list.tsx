@@ -3,9 +3,9 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Badge, type Tone } from '@/components/ui/badge';
-import { type Finding, isQuestion, type Severity } from '@/lib/core/finding';
+import { type Finding, isQuestion, type Severity } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
-import type { MergedFinding } from '@/lib/core/merge-findings';
+import type { MergedFinding } from '@/lib/core/findings/merge-findings';
 import type { Text } from '@/lib/core/text';
 import { Button } from './button';
 import { CodeLink } from './code-link';

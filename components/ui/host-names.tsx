@@ -1,7 +1,7 @@
 'use client';
 
 import { createContext, type ReactNode, useContext, useMemo } from 'react';
-import { hostLabel } from '@/lib/core/host-label';
+import { hostLabel } from '@/lib/core/names/host-label';
 
 const Context = createContext<ReadonlyMap<string, string>>(new Map());
 

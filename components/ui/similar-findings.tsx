@@ -1,9 +1,9 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { subjectOf } from '@/lib/core/merge-findings';
+import { subjectOf } from '@/lib/core/findings/merge-findings';
 
 const MAX_NAMES = 12;
 

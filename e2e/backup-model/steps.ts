@@ -1,6 +1,6 @@
 // What a user, a failing disk and the calendar do. Each step acts on Deck or the cluster, and then on the model.
 import { expect } from 'vitest';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Operation } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import { deletePoint } from '@/lib/table-backups/backup/delete';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { examineIntent, type Intent } from '@/lib/change-control/intent';
-import { tokensOf } from '@/lib/core/consent';
-import { forbids, isQuestion } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/findings/consent';
+import { forbids, isQuestion } from '@/lib/core/findings/finding';
 import { db } from '@/lib/platform/db/client';
 import { ended } from '@/lib/testing/runs/plans';
 import { admin, logOf } from '@/lib/testing/world';

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { acceptUpload } from '@/lib/inventory/packages/packages';
 import { receiveFile } from '@/lib/inventory/packages/receive';

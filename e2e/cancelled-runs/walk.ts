@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { operate } from '@/lib/operations/start-stop/operation';

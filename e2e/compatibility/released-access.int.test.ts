@@ -6,7 +6,7 @@ import { approveRequest } from '@/lib/change-control/decide';
 import { rulesOf } from '@/lib/change-control/rules';
 import { processRequests } from '@/lib/change-control/scheduler';
 import { migrateStored } from '@/lib/data-migrations/migrate';
-import { setLease } from '@/lib/core/lease';
+import { setLease } from '@/lib/core/access/lease';
 import { listUsers } from '@/lib/identity/auth/update-user';
 import { knownUsers } from '@/lib/identity/sign-in/identities';
 import { activeProvider } from '@/lib/identity/sign-in/providers';

@@ -13,7 +13,7 @@ import { listSilences } from '@/lib/alerts/rules/silences';
 import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import { healthOf } from '@/lib/health/health';
 import { db } from '@/lib/platform/db/client';
 import { planSteps } from '@/lib/runs/plan-schema';

@@ -8,7 +8,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { moveLinks, openMoves } from '@/lib/cluster/storage/open-moves';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import { healthOf } from '@/lib/health/health';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { destroyedRecord, formerCluster } from '@/lib/operations/destroy/record';

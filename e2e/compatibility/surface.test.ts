@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { composeNotice, type NoticeItem } from '@/lib/alerts/delivery/compose';
 import { webhookRequest } from '@/lib/alerts/transports/presets';
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { apiRoutes } from '@/lib/api/requests';

@@ -4,7 +4,7 @@ import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
 import { PoliciesPanel } from '@/components/table-backups/backup/policies-panel';
 import { TargetForm } from '@/components/table-backups/offsite/target-form';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { checkLocation } from '@/lib/table-backups/offsite-storage/check-location';
 import { show } from './deck';
 

@@ -11,9 +11,9 @@ import { OperationDialog } from '@/components/operations/review/operation-dialog
 import { useStart } from '@/components/operations/review/use-start';
 import { MarkedDialogs } from '@/components/ui/dialog';
 import { TextField } from '@/components/ui/field';
-import { AppError } from '@/lib/core/errors';
-import { finding } from '@/lib/core/make-finding';
-import type { Subject } from '@/lib/core/subjects';
+import { AppError } from '@/lib/core/errors/errors';
+import { finding } from '@/lib/core/findings/make-finding';
+import type { Subject } from '@/lib/core/changes/subjects';
 import { requestNamed } from '@/lib/api/requests';
 import { type Sent, show } from './deck';
 

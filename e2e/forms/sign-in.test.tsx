@@ -8,7 +8,7 @@ import { AuthForm } from '@/components/shell/auth-form';
 import { CodeForm } from '@/components/identity/sign-in/code-form';
 import { LdapForm } from '@/components/identity/sign-in/ldap-form';
 import { TokensPanel } from '@/components/identity/tokens/tokens-panel';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { secondStepAction, setupAction, signInAction } from '@/lib/page-data/sign-in-actions';
 import { validateLdap } from '@/lib/identity/sign-in/validate';
 import { show } from './deck';

@@ -7,7 +7,7 @@ import { ConfigurationEditor } from '@/components/operations/deploy/configuratio
 import { StartForm } from '@/components/operations/deploy/start-form';
 import { TakeOver } from '@/components/operations/take-over/take-over';
 import { passwordRules } from '@/lib/cluster/records/password';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { noClaims } from '@/lib/core/topology/claims';
 import type { DraftCheck } from '@/lib/operations/deploy/check-draft';
 import { draftSteps } from '@/lib/operations/deploy/wizard-steps';

@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-port-owner';
 import { startLoginGuard } from '@/lib/cluster/records/rejected-logins';
 import { startNodePolicies } from '@/lib/cluster/records/session-policies';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { addHosts } from '@/lib/inventory/hosts/add-hosts';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { createCredential } from '@/lib/inventory/hosts/credentials';

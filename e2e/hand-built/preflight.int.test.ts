@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
-import { tokenOf } from '@/lib/core/consent';
-import { forbids } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { forbids } from '@/lib/core/findings/finding';
 import { stoppedByRuns } from '@/lib/monitoring/outages/by-run';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { planOf, review } from '@/lib/operations/operation';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { updateHost } from '@/lib/inventory/hosts/add-hosts';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { launchCommands } from '@/lib/operations/launch-commands/operation';

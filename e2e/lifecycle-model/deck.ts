@@ -1,8 +1,8 @@
 // Asks Deck for runs through the same review as its pages, and interrupts them.
 import { examineIntent, type Intent } from '@/lib/change-control/intent';
-import { tokensOf } from '@/lib/core/consent';
-import { isAppError } from '@/lib/core/errors';
-import { forbids, isQuestion } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/findings/consent';
+import { isAppError } from '@/lib/core/errors/errors';
+import { forbids, isQuestion } from '@/lib/core/findings/finding';
 import { allActions } from '@/lib/registry/actions';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { startEngine } from '@/lib/runs/boot';

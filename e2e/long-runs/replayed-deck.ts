@@ -5,7 +5,7 @@ import { startChangeControl } from '@/lib/change-control/boot';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import * as fresh from '@/lib/cluster/observe/fresh';
 import { registerReaders } from '@/lib/cluster/observe/unfinished';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { observedState } from '@/lib/monitoring/last-known/observed';
 import * as outlook from '@/lib/operations/review/resume-outlook';
 import type { Actor } from '@/lib/platform/audit/write';

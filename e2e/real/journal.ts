@@ -1,7 +1,7 @@
 // Results go to a file as they arrive, so that an interrupted run keeps them.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isAppError, messageAndRemedy } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors/errors';
 import type { Secrets } from './secrets';
 
 export type Verdict = 'confirmed' | 'contradicted' | 'not tried';

@@ -1,6 +1,6 @@
 import { FIRST_ACCOUNT } from '@/lib/cluster/records/password';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';

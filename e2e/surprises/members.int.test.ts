@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Rule } from '@/e2e/simulator/surprise-rule';
 import { startAlerts } from '@/lib/alerts/boot';
 import { closeAll } from '@/lib/core/async/shutdown';
-import { forbids, isHazard } from '@/lib/core/finding';
+import { forbids, isHazard } from '@/lib/core/findings/finding';
 import { checkNow } from '@/lib/health/check-now';
 import { healthOf } from '@/lib/health/health';
 import { observedState } from '@/lib/monitoring/last-known/observed';

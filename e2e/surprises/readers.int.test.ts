@@ -12,7 +12,7 @@ import { nodeQueries } from '@/lib/cluster/compatibility/queries/node-queries';
 import { Implausible, type Query, type Samples } from '@/lib/cluster/compatibility/queries/query';
 import { isGarbled } from '@/lib/cluster/compatibility/queries/replies';
 import { Skipped } from '@/lib/cluster/compatibility/queries/watched-session';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { capabilityOf } from '@/lib/protocols/dolphindb/capabilities';
 import { functionsIn } from '@/lib/protocols/dolphindb/reply-shape';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';

@@ -3,8 +3,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-port-owner';
-import { findingOf } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { configure } from '@/lib/operations/configure/operation';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';

@@ -1,8 +1,8 @@
 // A server that differs costs a rolling run one question, under a writer.
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import type { Rule } from '@/e2e/simulator/surprise-rule';
-import type { CheckName } from '@/lib/core/cannot-tell';
-import { isHazard } from '@/lib/core/finding';
+import type { CheckName } from '@/lib/core/findings/cannot-tell';
+import { isHazard } from '@/lib/core/findings/finding';
 import { configure } from '@/lib/operations/configure/operation';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';

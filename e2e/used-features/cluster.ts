@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, forbids, isHazard } from '@/lib/core/finding';
+import { type Finding, forbids, isHazard } from '@/lib/core/findings/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';

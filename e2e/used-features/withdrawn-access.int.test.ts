@@ -1,7 +1,7 @@
 // @needs hosts=2
 import { beforeAll, describe, expect, test } from 'vitest';
 import { closeAfter } from '@/lib/core/async/closing';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { db } from '@/lib/platform/db/client';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { closeAll } from '@/lib/core/async/shutdown';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { jobStates, startJob } from '@/lib/core/scheduler/scheduler';
 import { httpSink } from '@/lib/testing/alerts/http-sink';
 import { openAlerts } from '@/lib/testing/alerts/open-alerts';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { beforeEach, expect, test } from 'vitest';
-import type { Access } from '@/lib/core/access';
-import type { RoleName } from '@/lib/core/roles';
+import type { Access } from '@/lib/core/access/access';
+import type { RoleName } from '@/lib/core/access/roles';
 import { storeAccess } from '@/lib/identity/auth/grants';
 import { createToken, revokeToken, tokenSettings } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
-import { BUILD, BUILD_KEY } from '@/lib/core/build';
-import { AppError } from '@/lib/core/errors';
+import { notVisible } from '@/lib/core/access/access';
+import { BUILD, BUILD_KEY } from '@/lib/core/browser/build';
+import { AppError } from '@/lib/core/errors/errors';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
 import { updated } from '@/lib/core/http/updated';

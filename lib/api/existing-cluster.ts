@@ -1,7 +1,7 @@
 import 'server-only';
 import { destroyedOf } from '@/lib/cluster/records/destroyed';
 import { noSuchCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 
 /** Throws NOT-FOUND. A wrong id must not look like a cluster with empty lists. */

@@ -1,6 +1,6 @@
-import { tokenOf } from '@/lib/core/consent';
-import { digestOf } from '@/lib/core/digest';
-import { type Finding, isQuestion, type Question } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { digestOf } from '@/lib/core/hashes/digest';
+import { type Finding, isQuestion, type Question } from '@/lib/core/findings/finding';
 
 /** Returns what to print after --accept. If nothing depends on the data, one code serves for all nodes. */
 export const flagOf = (item: Question): string => (item.covers ? tokenOf(item) : item.rule);

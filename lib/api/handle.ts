@@ -1,7 +1,7 @@
 import 'server-only';
 import { unescape as decoded } from 'node:querystring';
-import { type Access, notVisible } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, notVisible } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
 import { forScripts } from '@/lib/core/remedies/for-scripts';

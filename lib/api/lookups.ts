@@ -1,5 +1,5 @@
 import 'server-only';
-import { notVisible } from '@/lib/core/access';
+import { notVisible } from '@/lib/core/access/access';
 import { db } from '@/lib/platform/db/client';
 import { invalidField } from './parse';
 

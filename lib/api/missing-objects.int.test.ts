@@ -1,7 +1,7 @@
 // @needs hosts=0
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { db } from '@/lib/platform/db/client';
 import { cluster, get, post, target, withApi } from '@/lib/testing/api-calls';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { onRequest } from '@/lib/change-control/request-actor';
-import { isNotVisible } from '@/lib/core/access';
-import { isAppError, isUnexpected } from '@/lib/core/errors';
+import { isNotVisible } from '@/lib/core/access/access';
+import { isAppError, isUnexpected } from '@/lib/core/errors/errors';
 import { publicError } from '@/lib/core/http/http';
 import { logger } from '@/lib/core/logger';
 import { clusterOf } from '@/lib/identity/auth/scope';

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import type { RoleName } from '@/lib/core/roles';
-import type { Subject } from '@/lib/core/subjects';
+import type { RoleName } from '@/lib/core/access/roles';
+import type { Subject } from '@/lib/core/changes/subjects';
 import type { Exemption } from '@/lib/identity/auth/exemption';
 import type { Scope } from '@/lib/identity/auth/scope';
 import type { SessionUser } from '@/lib/identity/auth/session';

@@ -1,7 +1,7 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { processesOf } from '@/e2e/support/hosts';
 import { closeAfter } from '@/lib/core/async/closing';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { runClient } from '@/lib/cli/client/main';
 import { readArguments } from '@/lib/cli/commands/arguments';
 import { checkNow } from '@/lib/health/check-now';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { StartOptions } from '@/lib/change-control/schemas';
-import { checkNames } from '@/lib/core/cannot-tell';
+import { checkNames } from '@/lib/core/findings/cannot-tell';
 import type { RemedyTarget } from '@/lib/core/remedies/target';
 import { CLIENT_IMPACTS, DATA_LOSSES, PRESENCES } from '@/lib/runs/outline-view';
 

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { differences } from '@/lib/core/differences';
-import { versionOf } from '@/lib/core/versions';
+import { differences } from '@/lib/core/changes/differences';
+import { versionOf } from '@/lib/core/changes/versions';
 import { db } from '@/lib/platform/db/client';
 import { seal } from '@/lib/platform/secrets/seal';
 import { target, withApi } from '@/lib/testing/api-calls';

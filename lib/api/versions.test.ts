@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { saveIfCurrent } from './versions';
 
 function stored(value) {

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { db } from '@/lib/platform/db/client';
 import { get, post, withApi } from '@/lib/testing/api-calls';
 import { startStandalone } from '@/lib/testing/dolphindb/standalone';

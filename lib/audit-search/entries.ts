@@ -1,6 +1,6 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import { type Access, fullAccess } from '@/lib/core/access';
+import { type Access, fullAccess } from '@/lib/core/access/access';
 import { HOUSEKEEPING } from '@/lib/platform/audit/housekeeping';
 import { type AuditFilter, visibleEntries, visiblePart, whereOf } from '@/lib/platform/audit/queries';
 import { db } from '@/lib/platform/db/client';

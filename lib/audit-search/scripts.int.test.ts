@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeAll, expect, test } from 'vitest';
-import type { Access } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access/access';
 import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { auditPage } from './entries';

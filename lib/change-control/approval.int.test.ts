@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test, vi } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
-import { sha256 } from '@/lib/core/sha256';
+import { finding } from '@/lib/core/findings/make-finding';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { authenticate } from '@/lib/identity/tokens/authenticate';
 import { createToken, revokeToken } from '@/lib/identity/tokens/tokens';
 import { begin, decide, examineWhole } from '@/lib/operations/operation';

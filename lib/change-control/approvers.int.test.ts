@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeEach, expect, test, vi } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { auditSentence } from '@/lib/platform/audit/sentences';
 import { db } from '@/lib/platform/db/client';

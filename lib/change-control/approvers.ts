@@ -1,7 +1,7 @@
 // Who may approve a request. The approval, its button and the notice that a request waits all ask `objectionTo`.
 import 'server-only';
-import { can, fullAccess, roleOn, roleTooLow } from '@/lib/core/access';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { can, fullAccess, roleOn, roleTooLow } from '@/lib/core/access/access';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';

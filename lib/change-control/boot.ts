@@ -1,5 +1,5 @@
 import 'server-only';
-import { registerChangeLock } from '@/lib/core/change-lock';
+import { registerChangeLock } from '@/lib/core/access/change-lock';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { registerGuard } from '@/lib/runs/guards';
 import { directChangeLock } from './direct-changes';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { auditDenied } from '@/lib/platform/audit/denied';
 import { type Actor, about } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Access, can } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, can } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

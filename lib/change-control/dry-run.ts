@@ -1,5 +1,5 @@
 import 'server-only';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { reviewing } from '@/lib/operations/operation';
 import type { Actor } from '@/lib/platform/audit/write';
 import { previewOf } from '@/lib/runs/outline';

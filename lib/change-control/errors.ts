@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { zoned } from '@/lib/core/format/zones';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { Freeze } from './calendar';

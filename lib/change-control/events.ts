@@ -1,5 +1,5 @@
 import 'server-only';
-import { namedCluster } from '@/lib/core/cluster-environment';
+import { namedCluster } from '@/lib/core/names/cluster-environment';
 import { singleLine } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
 import { announce } from '@/lib/platform/announcements/announce';

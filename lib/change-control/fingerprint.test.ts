@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { hasFingerprint } from './fingerprint';
 import type { ExaminedIntent } from './intent';
 

@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { ExaminedIntent } from './intent';
 
 /** Sizes, and the timeouts derived from them, grow with the data. They do not change what a step does. */

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test, vi } from 'vitest';
-import { changeLock } from '@/lib/core/change-lock';
+import { changeLock } from '@/lib/core/access/change-lock';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { db } from '@/lib/platform/db/client';
 import { createRun } from '@/lib/runs/create';

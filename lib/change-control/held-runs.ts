@@ -2,7 +2,7 @@
 import 'server-only';
 import { requestOf } from '@/lib/cluster/observe/planned';
 import { recordedLayout } from '@/lib/cluster/observe/recorded';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { zoned } from '@/lib/core/format/zones';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { runError } from '@/lib/runs/error-view';

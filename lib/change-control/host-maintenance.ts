@@ -1,10 +1,10 @@
 // One action on a host, carried out as one run for each of its clusters.
 import 'server-only';
 import { z } from 'zod';
-import { fullAccess, roleOn } from '@/lib/core/access';
+import { fullAccess, roleOn } from '@/lib/core/access/access';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { AppError, findingOf, refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { AppError, findingOf, refusalOf } from '@/lib/core/errors/errors';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import { type ClusterOnHost, hostMaintenance } from '@/lib/operations/maintenance/host-state';
 import { needsEveryCluster } from '@/lib/operations/maintenance/role';

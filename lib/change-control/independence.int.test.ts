@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test, vi } from 'vitest';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { updateUser } from '@/lib/identity/auth/update-user';
 import { admit } from '@/lib/identity/sign-in/identities';

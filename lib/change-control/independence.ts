@@ -1,6 +1,6 @@
 import 'server-only';
-import type { Difference } from '@/lib/core/differences';
-import { AppError } from '@/lib/core/errors';
+import type { Difference } from '@/lib/core/changes/differences';
+import { AppError } from '@/lib/core/errors/errors';
 import { providerActor } from '@/lib/identity/sign-in/identities';
 import { limitsOf } from '@/lib/identity/sign-in/limits';
 import type { ProviderId } from '@/lib/identity/sign-in/schemas';

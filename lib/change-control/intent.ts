@@ -1,11 +1,11 @@
 import 'server-only';
 import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
-import { fullAccess } from '@/lib/core/access';
-import { forRole } from '@/lib/core/cannot-tell-findings';
-import { tokensOf, wordFor } from '@/lib/core/consent';
-import { refusalOf } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
+import { fullAccess } from '@/lib/core/access/access';
+import { forRole } from '@/lib/core/findings/cannot-tell-findings';
+import { tokensOf, wordFor } from '@/lib/core/findings/consent';
+import { refusalOf } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
 import { requireMaintenanceRole } from '@/lib/operations/maintenance/role';
 import {
   type Consent,

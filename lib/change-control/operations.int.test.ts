@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Kind } from '@/lib/registry/kinds';

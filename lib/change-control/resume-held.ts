@@ -1,6 +1,6 @@
 // Resumes the runs that a freeze has held, in the name of the users who requested them.
 import 'server-only';
-import { AppError, isDatabaseCode, toAppError } from '@/lib/core/errors';
+import { AppError, isDatabaseCode, toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { joinTexts } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';

@@ -1,7 +1,7 @@
 // A review can stay open while another user edits the cluster. Its confirmation must not cover that edit.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { db } from '@/lib/platform/db/client';
 import type { HandEdit } from '@/lib/runs/outline-view';
 

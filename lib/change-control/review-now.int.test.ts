@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { db } from '@/lib/platform/db/client';
 import { operations } from '@/lib/registry/kinds';
 import { withStubbedRestart } from '@/lib/testing/change-control';

@@ -1,8 +1,8 @@
 import 'server-only';
-import { isNotVisible } from '@/lib/core/access';
-import { unapproved } from '@/lib/core/consent';
-import { isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { isNotVisible } from '@/lib/core/access/access';
+import { unapproved } from '@/lib/core/findings/consent';
+import { isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { publicError } from '@/lib/core/http/http';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';

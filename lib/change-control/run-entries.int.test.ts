@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { auditedStart } from '@/lib/operations/review/asked';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeEach, expect, test } from 'vitest';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { valueWords } from '@/lib/platform/audit/details';
 import { db } from '@/lib/platform/db/client';

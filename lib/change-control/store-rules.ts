@@ -1,5 +1,5 @@
 import 'server-only';
-import { differences } from '@/lib/core/differences';
+import { differences } from '@/lib/core/changes/differences';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 import { recordEvent } from './events';

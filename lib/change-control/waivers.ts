@@ -2,7 +2,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type CheckName, checkNames, waivableChecks } from '@/lib/core/cannot-tell';
+import { type CheckName, checkNames, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { sameVersion } from '@/lib/core/lint/version';
 import type { Text } from '@/lib/core/text';
 import { refreshVersion } from '@/lib/operations/review/waivers';

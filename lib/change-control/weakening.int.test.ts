@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test, vi } from 'vitest';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';

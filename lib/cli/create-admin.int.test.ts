@@ -7,7 +7,7 @@ import path from 'node:path';
 import { verifyPassword } from 'better-auth/crypto';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { query } from '@/e2e/compatibility/fixtures';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { builtCommand } from '@/lib/testing/built-command';
 import { dirForTest } from '@/lib/testing/temp-dir';
 

@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Locale } from '@/lib/core/text';
 import { guessable, isGuessable } from '@/lib/identity/auth/guessable';
 import { passwordRules } from '@/lib/identity/auth/password-rules';

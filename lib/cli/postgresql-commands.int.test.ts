@@ -3,7 +3,7 @@ import { execSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { query, unpackRelease } from '@/e2e/compatibility/fixtures';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { builtCommand } from '@/lib/testing/built-command';
 import { type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { dirForFile } from '@/lib/testing/temp-dir';

@@ -3,7 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { classify, mayBeConfig, readTree } from '@/lib/core/config/tree';
 import { type DecodedText, decodeConfig, decodeText, type Encoding } from '@/lib/core/encoding/decode';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { isProjectFile } from '@/lib/core/lint/compose-project';
 import { oversized } from '@/lib/core/lint/limits';
 import type { Locale } from '@/lib/core/text';

@@ -1,4 +1,4 @@
-import type { Finding, Severity } from '@/lib/core/finding';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { show } from '@/lib/core/show';

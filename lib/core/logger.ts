@@ -2,7 +2,7 @@ import 'server-only';
 import pino from 'pino';
 import { env } from './env';
 import { singleton } from './singleton';
-import { setUnexpectedLog } from './unexpected';
+import { setUnexpectedLog } from './errors/unexpected';
 
 /** Sends unexpected errors to the log. Importing this module calls it. */
 export const captureUnexpected = (): void =>

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { cannotTellKey } from '@/lib/core/cannot-tell-findings';
-import { isAccepted } from '@/lib/core/consent';
+import { cannotTellKey } from '@/lib/core/findings/cannot-tell-findings';
+import { isAccepted } from '@/lib/core/findings/consent';
 import { db } from '@/lib/platform/db/client';
 import { acceptedFor } from '@/lib/runs/accepted';
 import { withStubbedRestart } from '@/lib/testing/change-control';

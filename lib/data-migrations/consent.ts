@@ -1,5 +1,5 @@
 import 'server-only';
-import { itemToken, tokenOf } from '@/lib/core/consent';
+import { itemToken, tokenOf } from '@/lib/core/findings/consent';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { inPages } from './pages';

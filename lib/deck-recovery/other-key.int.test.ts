@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { readdirSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { LeaseStore } from '@/lib/platform/db/postgresql/lease-store';
 import { markOf, readKey } from '@/lib/platform/secrets/key-file';
 import { keyFile } from '@/lib/platform/secrets/seal';

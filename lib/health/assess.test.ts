@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { all, DAY, down, healthWith, keys, set, text } from '@/lib/testing/alerts/health';
 import { now } from '@/lib/testing/alerts/observations';
 

@@ -5,7 +5,7 @@ import { sampleLogLines } from '@/lib/alerts/observe/logs/log-lines';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';

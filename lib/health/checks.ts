@@ -1,4 +1,4 @@
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import type { Remedy, Text } from '@/lib/core/text';
 import { gapCauses, type Need } from './gap-causes';
 import type { CheckName, CheckState, Gap, Problem } from './problem';

@@ -1,6 +1,6 @@
 // The badge: what is broken now, judged by its effect. Pure.
 import { isOutagePlanned } from '@/lib/alerts/checks/excuses';
-import { cannotTellSentence } from '@/lib/core/cannot-tell';
+import { cannotTellSentence } from '@/lib/core/findings/cannot-tell';
 import type { Situation } from './incidents';
 import type { HealthEntry, HealthVerdict, Level } from './types';
 

@@ -1,6 +1,6 @@
 // The rows of the Clusters page, of the API's list and of `deck clusters`. Contacts no host or node.
 import 'server-only';
-import type { Access } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access/access';
 import { statusSummaries } from '@/lib/monitoring/status/status';
 import { db } from '@/lib/platform/db/client';
 import { expiresIn, sharedValue } from '@/lib/platform/db/shared-value';

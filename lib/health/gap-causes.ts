@@ -11,7 +11,7 @@ import {
   SILENT,
 } from '@/lib/alerts/checks/links';
 import type { Topic } from '@/lib/alerts/checks/list';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { Incident } from '@/lib/state/answers';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import type { Access } from '@/lib/core/access';
-import { credible } from '@/lib/core/clock';
+import type { Access } from '@/lib/core/access/access';
+import { credible } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { probeResults } from '@/lib/monitoring/probes/results';

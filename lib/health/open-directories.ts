@@ -8,7 +8,7 @@ import { storedDocuments } from '@/lib/cluster/permissions/stored-documents';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { saveProbeNote } from '@/lib/cluster/records/probe-notes';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@
 import type { Nature } from '@/lib/alerts/checks/check';
 import type { Related } from '@/lib/alerts/checks/links';
 import type { Topic } from '@/lib/alerts/checks/list';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import type { Text } from '@/lib/core/text';
 import type { Area, Evidence, HealthEntry } from './types';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { OfCluster } from '@/lib/cluster/records/schemas';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { Moment } from '@/lib/core/input/dates';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -7,7 +7,7 @@ import { Evaluator } from '@/lib/alerts/evaluator';
 import { readFacts } from '@/lib/alerts/facts';
 import { releaseWithheld } from '@/lib/alerts/incidents/store';
 import { noteLost } from '@/lib/cluster/records/lost-hosts';
-import { setLease } from '@/lib/core/lease';
+import { setLease } from '@/lib/core/access/lease';
 import { logger } from '@/lib/core/logger';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { observedState } from '@/lib/monitoring/last-known/observed';

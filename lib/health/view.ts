@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Access } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access/access';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { checkDue, checkNow, isChecking } from './check-now';
 import { healthOf } from './health';

@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { probeNote, saveProbeNote } from '@/lib/cluster/records/probe-notes';
 import { OfCluster } from '@/lib/cluster/records/schemas';
-import { notVisible } from '@/lib/core/access';
+import { notVisible } from '@/lib/core/access/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { probeSoon } from './probes/rounds';

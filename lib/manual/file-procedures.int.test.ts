@@ -9,7 +9,7 @@ import { lockCommand, lockedTest } from '@/lib/cluster/installations/executable-
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { hasHold, holdServices } from '@/lib/cluster/rollout/hold';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { startFileWatches } from '@/lib/health/probes/start-files';
 import { replaceFile } from '@/lib/operations/configure/replace-file';

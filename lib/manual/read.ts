@@ -1,8 +1,8 @@
 import 'server-only';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { AppError } from '@/lib/core/errors';
-import { isSystemError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { isSystemError } from '@/lib/core/errors/system-errors';
 import type { Locale } from '@/lib/core/text';
 import { fileOf } from './page-files';
 import type { ManualText } from './render';

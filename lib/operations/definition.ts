@@ -3,7 +3,7 @@
 import type { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { SshMove } from '@/lib/cluster/rollout/node-change-args';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';

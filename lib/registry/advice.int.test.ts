@@ -4,7 +4,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { registerAction } from '@/lib/runs/registry';
 import type { Step } from '@/lib/state/answers';
 import { incidentsOf } from '@/lib/state/incidents';

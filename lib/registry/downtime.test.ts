@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

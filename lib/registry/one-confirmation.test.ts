@@ -1,7 +1,7 @@
 // Crosses the operations that stop nodes with the layouts of DolphinDB's tutorials.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { openQuestions, unapproved, wordFor } from '@/lib/core/consent';
-import { type Finding, forbids, isHazard } from '@/lib/core/finding';
+import { openQuestions, unapproved, wordFor } from '@/lib/core/findings/consent';
+import { type Finding, forbids, isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { standaloneSpec } from '@/lib/core/topology/standalone';

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { tokenOf } from '@/lib/core/consent';
-import type { Finding } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import type { Finding } from '@/lib/core/findings/finding';
 import { begin, type Operation, review } from '@/lib/operations/operation';
 import { auditRefused, createRun } from '@/lib/runs/create';
 

@@ -1,6 +1,6 @@
 // A user can give up a run that has stopped. Deck then no longer asks for it to be finished.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Run } from '@/lib/platform/db/generated/client';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { parseToken } from '@/lib/core/consent';
+import { parseToken } from '@/lib/core/findings/consent';
 import { db, type Tx } from '@/lib/platform/db/client';
 
 /** Returns the tokens of the findings that users accepted for a run. */

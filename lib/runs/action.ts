@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import type { CannotTell, CheckName } from '@/lib/core/cannot-tell';
-import type { Finding } from '@/lib/core/finding';
+import type { CannotTell, CheckName } from '@/lib/core/findings/cannot-tell';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Plan, PlanStep } from './plan';

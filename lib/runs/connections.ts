@@ -1,7 +1,7 @@
 import 'server-only';
 import { untilAborted } from '@/lib/core/async/until-aborted';
 import { hideSecrets, secretsIn } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { makeRedactor } from '@/lib/protocols/ssh/redact';
 import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 import type { RunDeps } from './deps';

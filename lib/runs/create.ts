@@ -1,5 +1,5 @@
 import 'server-only';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { whyRefused } from '@/lib/platform/audit/denied';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';

@@ -2,7 +2,7 @@ import 'server-only';
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afresh } from '@/lib/core/async/answers';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault, outsideJob } from '@/lib/core/scheduler/faults';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';

@@ -1,7 +1,7 @@
 import { adviceFor } from '@/lib/core/diagnosis/diagnose';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import 'server-only';
-import { databaseFaultOf, isAppError } from '@/lib/core/errors';
+import { databaseFaultOf, isAppError } from '@/lib/core/errors/errors';
 import { publicError } from '@/lib/core/http/http';
 import type { RunError } from './view';
 

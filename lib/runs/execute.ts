@@ -1,5 +1,5 @@
 import 'server-only';
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { faultyPaths } from '@/lib/core/input/problems';
 import type { StepType } from './action';
 import type { Plan, PlanStep } from './plan';

@@ -1,6 +1,6 @@
 // What a run is changing at one moment. It follows from the plan's effects and the steps so far. Pure.
 import { dequal } from 'dequal';
-import { credible } from '@/lib/core/clock';
+import { credible } from '@/lib/core/time/clock';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { effectsOf, traitsOf, withPlanTime } from './registry';

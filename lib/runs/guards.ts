@@ -1,6 +1,6 @@
 import 'server-only';
-import { roleTooLow } from '@/lib/core/access';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { roleTooLow } from '@/lib/core/access/access';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

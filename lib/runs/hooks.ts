@@ -1,4 +1,4 @@
-import { type AppError, findingOf, refusalOf } from '@/lib/core/errors';
+import { type AppError, findingOf, refusalOf } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { ActionContext } from './action';
 import type { Plan, PlanStep } from './plan';

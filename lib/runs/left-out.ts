@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 
 /** Throw it to end a step as skipped, with the reason, and let the run continue. A later step must then fail the run. */

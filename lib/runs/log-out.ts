@@ -1,5 +1,5 @@
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { RunConnections } from './connections';
 
 const SESSION_UNIT = String.raw`grep -oE '/(session-[^/]*\.scope|sshd?@[^/]*\.service)$' /proc/$$/cgroup 2>/dev/null | head -n 1; true`;

@@ -1,5 +1,5 @@
 import 'server-only';
-import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
+import { MAX_STORED_INTEGER } from '@/lib/core/input/stored-integer';
 import { db } from '@/lib/platform/db/client';
 import { eachChange } from './events';
 import type { LogLine } from './view';

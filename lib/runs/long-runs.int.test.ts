@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { describe, expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { outcome } from '@/lib/testing/outcome';
 import { withEngine } from '@/lib/testing/runs/engine';
 import { longSteps, registerLongActions } from '@/lib/testing/runs/long-actions';

@@ -1,10 +1,10 @@
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { parseDisk, statDisk } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
-import { type AppError, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { formatBytes } from '@/lib/core/format/units';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Needs } from './action';
 

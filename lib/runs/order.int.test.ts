@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { outcome } from '@/lib/testing/outcome';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';
 import { anna, ended, type FakeWorld, planOf } from '@/lib/testing/runs/plans';

@@ -1,6 +1,6 @@
 import { MAX_CONFIG_BYTES } from '@/lib/core/config/size-limits';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { PlanStep } from './plan';
 import { bindStep, effectsOf } from './registry';

@@ -1,4 +1,4 @@
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { accept, acceptedFor } from './accepted';
 
 const PAUSES = Symbol.for('deck.pausesRun');

@@ -1,6 +1,6 @@
 // Pauses a run between or during its steps: on request, for the user's go-ahead, or because a guard holds it back.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { stepStatesOf } from './active-runs';
 import { onRunEvent } from './events';

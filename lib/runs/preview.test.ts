@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { planOf } from '@/lib/testing/runs/plans';
 import { previewPlan } from './preview';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { localHost } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';

@@ -1,6 +1,6 @@
 import { traceShell } from '@/lib/core/commands/trace';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import { unreadable } from '@/lib/platform/secrets/seal';
 import { holdsSealed } from '@/lib/platform/secrets/sealed-values';

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Run } from '@/lib/platform/db/generated/client';
 import { guardsAllowResume } from './guards';
 import { observation, saveObservation } from './observations';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';

@@ -1,7 +1,7 @@
 import 'server-only';
 import pRetry from 'p-retry';
 import { progressReporter } from '@/lib/core/async/progress';
-import { databaseFaultOf } from '@/lib/core/errors';
+import { databaseFaultOf } from '@/lib/core/errors/errors';
 import { noteDatabaseFault } from '@/lib/platform/db/write-check';
 
 /** Reads or writes a run's progress. It waits out any fault of the database, because the run may have nodes down. */

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';
 import { ended, type FakeWorld, planOf, states, untilStopped } from '@/lib/testing/runs/plans';
 import { registerRule } from './rules';

@@ -1,7 +1,7 @@
-import { withWaivers } from '@/lib/core/cannot-tell-findings';
-import { isAccepted } from '@/lib/core/consent';
-import { refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
+import { withWaivers } from '@/lib/core/findings/cannot-tell-findings';
+import { isAccepted } from '@/lib/core/findings/consent';
+import { refusalOf } from '@/lib/core/errors/errors';
+import { type Finding, forbids, isQuestion } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import { acceptedFor } from './accepted';
 import type { ActionContext } from './action';

@@ -4,7 +4,7 @@ import { pausesRun } from './pause-run';
 import type { RunWatch } from './watch';
 import 'server-only';
 import { watchProgress } from '@/lib/core/async/progress';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { retryTimedOut } from '@/lib/protocols/dolphindb/retry';
 import type { ActionContext, WaitRunner } from './action';

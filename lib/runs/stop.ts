@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { watchProgress } from '@/lib/core/async/progress';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { timerBesideScans } from '@/lib/protocols/dolphindb/scan-time';
 
 /** Why running work is told to stop. */

@@ -1,6 +1,6 @@
 // An old plan applied after a newer one would undo it. Reviews, resumes and the advice all use this one rule.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest, Run } from '@/lib/platform/db/generated/client';
 import { joiningKinds } from '@/lib/state/operation-table';

@@ -1,4 +1,4 @@
-import type { CheckName } from '@/lib/core/cannot-tell';
+import type { CheckName } from '@/lib/core/findings/cannot-tell';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { RunKind } from '@/lib/state/operation-table';
 

@@ -1,7 +1,7 @@
 // @needs hosts=0
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { understood } from '@/lib/protocols/dolphindb/cannot-tell';
 import { fromServerText } from '@/lib/protocols/dolphindb/errors';

@@ -1,7 +1,7 @@
 // Which checks may end in "cannot tell" without a question (ADR 087).
 import 'server-only';
-import { type CheckName, cannotTellOf, checkNames } from '@/lib/core/cannot-tell';
-import { cannotTellKey, type Waivers } from '@/lib/core/cannot-tell-findings';
+import { type CheckName, cannotTellOf, checkNames } from '@/lib/core/findings/cannot-tell';
+import { cannotTellKey, type Waivers } from '@/lib/core/findings/cannot-tell-findings';
 import { sameVersion } from '@/lib/core/lint/version';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { acceptedFor } from './accepted';

@@ -1,9 +1,9 @@
 // @needs hosts=0
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { db } from '@/lib/platform/db/client';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';
 import { anna, ended, type FakeWorld, planOf, states } from '@/lib/testing/runs/plans';

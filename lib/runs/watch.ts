@@ -1,6 +1,6 @@
 import 'server-only';
-import { AppError, refusalOf } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import { whileStopping } from '@/lib/protocols/dolphindb/session-pool';
 import type { ActionContext, PreflightContext } from './action';

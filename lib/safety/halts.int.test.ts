@@ -2,7 +2,7 @@
 
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import * as states from '@/lib/cluster/observe/fresh';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import { combineHooks } from '@/lib/runs/hooks';

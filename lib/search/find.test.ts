@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Access, fullAccess } from '@/lib/core/access';
+import { type Access, fullAccess } from '@/lib/core/access/access';
 import { find } from './find';
 import type { Inventory, SearchedCluster } from './types';
 

@@ -1,4 +1,4 @@
-import { type Access, can } from '@/lib/core/access';
+import { type Access, can } from '@/lib/core/access/access';
 import type { Text } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import { tablePath } from '@/lib/workspace/data/address';

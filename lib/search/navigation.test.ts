@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import type { Text } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import { CLUSTER_ACTIONS, DECK_ACTIONS } from './actions';

@@ -1,4 +1,4 @@
-import type { Access } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access/access';
 import type { Text } from '@/lib/core/text';
 import type { NavSection } from './locate';
 import { type ClusterScope, offered } from './page';

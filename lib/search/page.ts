@@ -1,5 +1,5 @@
-import { type Access, can, highestRole } from '@/lib/core/access';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { type Access, can, highestRole } from '@/lib/core/access/access';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 import type { LayoutCapabilities } from '@/lib/core/topology/roles';
 

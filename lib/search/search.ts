@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Access, visibleClusters } from '@/lib/core/access';
+import { type Access, visibleClusters } from '@/lib/core/access/access';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { visibleHosts } from '@/lib/inventory/hosts/visible';
 import { statusOf } from '@/lib/monitoring/status/status';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { hosts } from '@/lib/testing/hosts';

@@ -1,5 +1,5 @@
 // What is allowed? Applies the operation table to a state. An empty list of refusals means "allowed".
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { joinTexts } from '@/lib/core/text';
 import { laneOf, rowOf } from './operation-table';
 import { faultRefusals, hostRefusals, leaderRefusals } from './refusals/faults';

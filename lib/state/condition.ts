@@ -1,4 +1,4 @@
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { quorumOf } from './quorum';
 import type { ClusterState, HostState, NodeCondition, NodeState } from './types';
 

@@ -1,6 +1,6 @@
 // How the incidents and the advice read a state, so that both name the same cause.
 
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
 import { isKnownUp, isRunning, isServing } from './condition';

@@ -1,5 +1,5 @@
 // A margin is the fewest hosts whose failure ends something. It is 0 if that has already ended.
-import { majorityOf } from '@/lib/core/majority';
+import { majorityOf } from '@/lib/core/topology/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { ClusterState } from './types';
 

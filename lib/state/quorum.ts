@@ -1,4 +1,4 @@
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { Answer, ClusterState } from './types';
 

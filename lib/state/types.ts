@@ -1,5 +1,5 @@
 // The one value that describes a cluster's state. Times are in ms since 1970.
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { Placement } from '@/lib/core/topology/replicas';
 import type { NodeSpec } from '@/lib/core/topology/spec';

@@ -1,5 +1,5 @@
 // An unfinished upgrade blocks most operations, so the usual remedy of an error may be one that Deck refuses.
-import { isUnexpected } from '@/lib/core/errors';
+import { isUnexpected } from '@/lib/core/errors/errors';
 import { type Page, partsOf, type RemedyTarget } from '@/lib/core/remedies/target';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { rowOf } from './operation-table';

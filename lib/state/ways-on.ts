@@ -1,6 +1,6 @@
 // What a stopped run's page and the command line offer: only what the operation table allows now.
 
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import { refusalsOf, resumeRefusals, waysOut } from './allowed';
 import { isRunning } from './condition';

@@ -1,4 +1,4 @@
-import { hostLabel } from '@/lib/core/host-label';
+import { hostLabel } from '@/lib/core/names/host-label';
 import { type Remedy, type Text, targetsOf } from '@/lib/core/text';
 import type { HostState, NodeState } from './types';
 

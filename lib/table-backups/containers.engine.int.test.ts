@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { shell } from '@/lib/core/commands/quote';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { destroy } from '@/lib/operations/destroy/operation';
 import { revertDestroy } from '@/lib/operations/destroy/revert';
 import { examineWhole, review, startExamined } from '@/lib/operations/operation';

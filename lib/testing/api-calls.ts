@@ -1,5 +1,5 @@
 import { beforeAll } from 'vitest';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { handleApi } from '@/lib/api/handle';
 import { db } from '@/lib/platform/db/client';
 import { addToken } from './access/api';

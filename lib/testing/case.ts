@@ -1,7 +1,7 @@
 import type { ClusterContext } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
-import { tokensOf } from '@/lib/core/consent';
-import { forbids } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/findings/consent';
+import { forbids } from '@/lib/core/findings/finding';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
 import { deploy } from '@/lib/operations/deploy/operation';
 import {

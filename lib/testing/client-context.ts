@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable, Writable } from 'node:stream';
 import { afterAll, beforeAll, expect } from 'vitest';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { handleApi } from '@/lib/api/handle';
 import { Api } from '@/lib/cli/client/api';
 import type { Context } from '@/lib/cli/client/context';

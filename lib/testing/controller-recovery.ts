@@ -3,7 +3,7 @@ import { killEverything } from '@/e2e/support/hosts';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { setSources, sources } from '@/lib/cluster/records/sources';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
 import { review } from '@/lib/operations/operation';

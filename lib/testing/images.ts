@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { sandboxEnv } from '@/lib/testing/ssh/sandbox';
 import { keepPackage } from './packages';

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { setUpByHand } from '@/e2e/support/typing';
 import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
-import { tokenOf } from '@/lib/core/consent';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { discoverClusters } from '@/lib/operations/take-over/discover';

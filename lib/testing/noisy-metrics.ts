@@ -1,4 +1,4 @@
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import type { Sample } from '@/lib/monitoring/status/series';
 import { significant } from '@/lib/monitoring/status/significant';
 

@@ -1,7 +1,7 @@
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import type { OperateVerb } from '@/lib/cluster/rollout/operate-facts';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { decide } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { DeployInput } from '@/lib/operations/deploy/plan';
 import { sandboxEnv } from '@/lib/testing/ssh/sandbox';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { db } from '@/lib/platform/db/client';
 import { databaseFolder, pointId } from '@/lib/table-backups/restore-points/layout';
 import type { Manifest } from '@/lib/table-backups/restore-points/manifest';

@@ -3,7 +3,7 @@ import {
   type LaunchStore,
   setLaunchStore,
 } from '@/lib/cluster/installations/launch/store';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { sharingSessions, whileStopping } from '@/lib/protocols/dolphindb/session-pool';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { allActions } from '@/lib/registry/actions';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { RULES_FILE } from '@/e2e/simulator/surprise-rule';
 import { setSources } from '@/lib/cluster/records/sources';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { defaultHaSpec, placedSpec } from '@/lib/core/topology/defaults';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DeployInput } from '@/lib/operations/deploy/plan';

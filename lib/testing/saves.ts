@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { perform } from '@/lib/api/perform';
 import { type AnyRequest, type Caller, pathFields } from '@/lib/api/request';
 import { requestNamed } from '@/lib/api/requests';

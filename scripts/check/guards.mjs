@@ -11,6 +11,7 @@ const FOLDERS = [
   /^lib\/(identity|change-control|inventory|workspace|platform|protocols|api|cli)\//,
   /^lib\/(deck-recovery|data-migrations)\//,
   /^lib\/(runs|state|safety|cluster|operations|table-backups|partitions)\//,
+  /^lib\/core\/(access|browser|changes|dolphindb|errors|findings|hashes|names|time)\//,
   /^(server|lib\/core)\/[^/]+$|^server\/database\//,
 ];
 /** These pass on what was caught, or only point out a typing error in a command or a cluster file. */

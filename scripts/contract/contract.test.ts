@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { featureNames, features } from '@/lib/cluster/compatibility/features';
 import { parameter } from '@/lib/core/config/catalogue';
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import { capabilities, capabilityOf } from '@/lib/protocols/dolphindb/capabilities';
 import { functionsByCost, priceScript } from '@/lib/protocols/dolphindb/costs';
 import { onlineSettings } from '@/lib/protocols/dolphindb/online-settings';

@@ -2,8 +2,8 @@ import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { OpenAlertsView } from '@/components/alerts/open-alerts';
 import { coverageGaps } from '@/lib/alerts/channels/coverage';
 import { openIncidents } from '@/lib/alerts/incidents/queries';
-import { can, highestRole, visibleClusters } from '@/lib/core/access';
-import { hasRole } from '@/lib/core/roles';
+import { can, highestRole, visibleClusters } from '@/lib/core/access/access';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function AlertsPage() {

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { HostsView } from '@/components/inventory/hosts/hosts-view';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { hostsNow } from '@/lib/monitoring/status/hosts';
 import { loginsFor, RejectedHostLogins } from './logins';

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { PackagesView } from '@/components/inventory/packages/packages-view';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listPackages } from '@/lib/inventory/packages/packages';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';

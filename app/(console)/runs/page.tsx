@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { OpenRequests } from '@/components/change-control/open-requests';
 import { RunsTable } from '@/components/runs/runs-table';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
-import { visibleClusters } from '@/lib/core/access';
+import { visibleClusters } from '@/lib/core/access/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listRuns } from '@/lib/runs/queries';

@@ -5,7 +5,7 @@ import { RunPage } from '@/components/runs/run-page';
 import { DroppedPartitions } from '@/components/table-backups/restore/dropped-partitions';
 import { HostNames } from '@/components/ui/host-names';
 import { runLayout } from '@/lib/cluster/rollout/run-layout';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import { resultOfRun } from '@/lib/page-data/run-result';
 import { hostNames } from '@/lib/inventory/hosts/names';
 import { wayBack } from '@/lib/partitions/drop/way-back';

@@ -9,7 +9,7 @@ import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
 import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';

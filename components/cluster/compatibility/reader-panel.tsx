@@ -16,7 +16,7 @@ import {
   type ReaderTest,
   readerStateWords,
   readers,
-} from '@/lib/core/readers';
+} from '@/lib/core/dolphindb/readers';
 
 const ReaderDialog = lazily(() => import('./reader-dialog'));
 

@@ -14,7 +14,7 @@ import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
 import type { RejectedLogin } from '@/lib/cluster/records/rejected-logins';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 
 export interface RejectedLoginProps {

@@ -3,7 +3,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { SelectField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { environmentWords } from '@/lib/core/cluster-environment';
+import { environmentWords } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Its value is empty while no environment is set. */

@@ -4,7 +4,7 @@ import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
-import { withEnvironment } from '@/lib/core/cluster-environment';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { intlZone, typedForm } from '@/lib/core/format/offset-zone';
 import { formatTime } from '@/lib/core/format/units';
 import { type Locale, pick, type Text } from '@/lib/core/text';

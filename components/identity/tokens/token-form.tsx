@@ -6,7 +6,7 @@ import { CheckboxField, FieldGroup, SelectField, TextField } from '@/components/
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/roles';
+import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/access/roles';
 
 export interface TokenChoices {
   clusters: { id: string; name: string }[];

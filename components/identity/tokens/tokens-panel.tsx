@@ -15,7 +15,7 @@ import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { Time, useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import { roleNames } from '@/lib/core/roles';
+import { roleNames } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 import type { TokenRow, TokenState } from '@/lib/identity/tokens/schemas';
 import { type TokenChoices, TokenForm } from './token-form';

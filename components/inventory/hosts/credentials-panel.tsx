@@ -10,7 +10,7 @@ import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { CredentialChoice, CredentialRow } from '@/lib/inventory/hosts/credential-schemas';
 import { CredentialAddresses } from './credential-addresses';
 import { CredentialFacts } from './credential-facts';

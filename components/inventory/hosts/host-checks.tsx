@@ -10,7 +10,7 @@ import { SeverityBadge } from '@/components/ui/finding-list';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import type { Finding, Severity } from '@/lib/core/finding';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { useHostCheck } from './use-hosts';

@@ -6,7 +6,7 @@ import { useRequestForm } from '@/components/form/use-request-form';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { savedHost } from '@/lib/inventory/hosts/saved';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { CredentialAddresses } from './credential-addresses';

@@ -26,7 +26,7 @@ import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import type { HostReview } from '@/lib/change-control/host-maintenance';
 import type { Control } from '@/lib/change-control/schemas';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { DEFAULT_HOURS } from '@/lib/operations/maintenance/terms';

@@ -1,4 +1,4 @@
-import { isAppError, messageAndRemedy } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { type Endpoint, locationOf } from '@/lib/inventory/hosts/address-range';
 import { parseHostList, requireNew } from '@/lib/inventory/hosts/host-list';

@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import { outdate } from '@/components/form/outdate';
 import { useAction } from '@/components/form/use-action';
 import type { ShownError } from '@/components/ui/error-notice';
-import { BUILD, BUILD_KEY } from '@/lib/core/build';
+import { BUILD, BUILD_KEY } from '@/lib/core/browser/build';
 import { gatewayError } from '@/lib/core/http/gateway-error';
 
 export interface UploadState {

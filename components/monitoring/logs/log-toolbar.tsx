@@ -11,7 +11,7 @@ import { Form } from '@/components/ui/form';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import {
   type LogKind,
   type LogLevel,

@@ -7,7 +7,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { microsOf } from '@/lib/monitoring/logs/format';
 import { mergeLoaded } from '@/lib/monitoring/logs/merge';
 import type { LogNode } from '@/lib/monitoring/logs/types';

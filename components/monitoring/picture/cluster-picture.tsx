@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { useHostName } from '@/components/ui/host-names';
 import { useT } from '@/lib/core/i18n/client';
-import type { DdbRole } from '@/lib/core/perf-columns';
+import type { DdbRole } from '@/lib/core/dolphindb/perf-columns';
 import { counted } from '@/lib/core/text';
 import { cardsOf, type HostCard, type PictureHost } from '@/lib/core/topology/picture';
 import { nodeRoleWords } from './words';

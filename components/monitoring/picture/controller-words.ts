@@ -1,4 +1,4 @@
-import { majorityOf } from '@/lib/core/majority';
+import { majorityOf } from '@/lib/core/topology/majority';
 import type { Text } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

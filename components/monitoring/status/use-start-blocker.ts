@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { read } from '@/components/form/requests';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 
 /** Returns why Start would be rejected: null if it would not, undefined while that is unknown. Refetches each time `wanted` becomes true. */
 export function useStartBlocker(clusterId: string, wanted: boolean): Finding | null | undefined {

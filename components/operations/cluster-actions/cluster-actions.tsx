@@ -24,7 +24,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
 import { Link } from '@/components/ui/link';
 import { Menu } from '@/components/ui/menu';
-import type { Environment } from '@/lib/core/cluster-environment';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
 import { isStartable } from '@/lib/monitoring/overview/cluster-state';
 import { type DeleteCluster, DeleteClusterDialog, removeWords } from './delete-cluster';

@@ -10,8 +10,8 @@ import { OpeningRow } from '@/components/ui/opening-row';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
-import { tokenOf } from '@/lib/core/consent';
-import type { Finding, Severity } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
 

@@ -3,9 +3,9 @@
 import { ChevronRight } from 'lucide-react';
 import { Badge } from '@/components/ui/badge';
 import { FindingList } from '@/components/ui/finding-list';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { mergeFindings } from '@/lib/core/merge-findings';
+import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 import { useReview } from './use-review';

@@ -3,9 +3,9 @@
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
 import type { ConfigReview } from '@/lib/cluster/revisions/types';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { mergeFindings } from '@/lib/core/merge-findings';
+import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import { counted } from '@/lib/core/text';
 
 /** Returns the findings that the edits cause. */

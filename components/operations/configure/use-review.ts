@@ -7,7 +7,7 @@ import { groupLines, groupText, isGroupKey } from '@/lib/cluster/revisions/docum
 import { type SettingMark, settingMarks } from '@/lib/cluster/revisions/setting-marks';
 import type { ConfigReview, ConfigView } from '@/lib/cluster/revisions/types';
 import { changeOf, type Session } from '@/lib/core/config/edit-session';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { useConfig } from './config-provider';
 
 /** Debounce delay while the user types. */

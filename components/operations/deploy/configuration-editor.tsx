@@ -12,7 +12,7 @@ import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
-import { mergeFindings } from '@/lib/core/merge-findings';
+import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import { counted } from '@/lib/core/text';
 import { specProblems } from '@/lib/core/topology/check';
 import type { DraftCheck } from '@/lib/operations/deploy/check-draft';

@@ -11,7 +11,7 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { LicenceRow } from '@/lib/inventory/licences/licences';
 import type { Licence } from '@/lib/inventory/licences/parse';

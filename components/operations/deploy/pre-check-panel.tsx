@@ -11,9 +11,9 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Fold } from '@/components/ui/fold';
 import { Panel } from '@/components/ui/panel';
-import type { Finding, Severity } from '@/lib/core/finding';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { mergeFindings } from '@/lib/core/merge-findings';
+import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import { counted } from '@/lib/core/text';
 import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
 

@@ -11,7 +11,7 @@ import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import type { LicenceRow } from '@/lib/inventory/licences/licences';
 import { Findings } from './findings';
 import { HostLicences, type KeptChoice } from './host-licences';

@@ -8,7 +8,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import type { ControlledReview } from '@/lib/change-control/start';
-import { type Finding, forbids, isHazard } from '@/lib/core/finding';
+import { type Finding, forbids, isHazard } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { isDestructive } from '@/lib/operations/review/sections';

@@ -8,7 +8,7 @@ import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import type { WaiveInput } from '@/lib/change-control/waivers';
-import { type CheckName, cannotTellSentence, waivableChecks } from '@/lib/core/cannot-tell';
+import { type CheckName, cannotTellSentence, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { useT } from '@/lib/core/i18n/client';
 
 interface Props extends WaiveInput {

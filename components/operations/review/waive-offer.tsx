@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { lazily } from '@/components/ui/lazily';
 import type { ControlledReview } from '@/lib/change-control/start';
-import type { CheckName } from '@/lib/core/cannot-tell';
-import type { Finding } from '@/lib/core/finding';
+import type { CheckName } from '@/lib/core/findings/cannot-tell';
+import type { Finding } from '@/lib/core/findings/finding';
 
 export const WaiveButton = lazily(() => import('./waive-button'));
 

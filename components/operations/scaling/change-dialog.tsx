@@ -9,7 +9,7 @@ import { CheckboxField, TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
 import { revertNote } from '@/lib/cluster/revisions/notes';
 import { useT } from '@/lib/core/i18n/client';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 import { type ChangeMethod, changeMethod, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { isWorker, nodesOf } from '@/lib/core/topology/nodes';

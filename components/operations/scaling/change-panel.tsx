@@ -3,7 +3,7 @@
 import { Button } from '@/components/ui/button';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 

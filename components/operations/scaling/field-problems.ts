@@ -1,6 +1,6 @@
 // Sorts what is wrong with a node change to the fields of its dialog, while the user types.
 import type { TypedNumber } from '@/components/form/number-field';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { numberText } from '@/lib/core/input/words';
 import { type Text, withSentence } from '@/lib/core/text';
 

@@ -6,7 +6,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form, type FormBinding } from '@/components/ui/form';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';

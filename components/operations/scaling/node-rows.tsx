@@ -6,7 +6,7 @@ import { TextField } from '@/components/ui/field';
 import { HostName } from '@/components/ui/host-names';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { SizedNode, Sizing } from '@/lib/core/topology/change-nodes-memory';
 import { isWorker } from '@/lib/core/topology/nodes';

@@ -12,7 +12,7 @@ import { Menu } from '@/components/ui/menu';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import { counted, type Text } from '@/lib/core/text';
 import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';

@@ -5,7 +5,7 @@ import { NumberField } from '@/components/form/number-field';
 import { useFields } from '@/components/form/use-fields';
 import { SelectField, TextField } from '@/components/ui/field';
 import { HostOptions } from '@/components/ui/host-names';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { addressAfter, completedSites } from '@/lib/core/topology/change-sites';

@@ -6,7 +6,7 @@ import { useRequestForm } from '@/components/form/use-request-form';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/roles';
+import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/access/roles';
 import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 
 type Grants = UserRow['clusters'];

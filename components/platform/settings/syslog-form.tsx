@@ -11,7 +11,7 @@ import { CheckboxField, SelectField, TextAreaField, TextField } from '@/componen
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
-import { hostFieldProblem } from '@/lib/core/symptoms';
+import { hostFieldProblem } from '@/lib/core/errors/symptoms';
 import type { ForwardingView } from '@/lib/platform/syslog/schemas';
 
 const blank = { enabled: true, host: '', port: 6514, tls: true, ca: '', clientCert: '' };

@@ -13,7 +13,7 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { SearchField } from '@/components/ui/search-field';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { RequestName } from '@/lib/api/requests';
 import { FreeSpace } from './partitions/free-space';
 import { useTimeDatabases } from './partitions/requests';

@@ -4,7 +4,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import * as nodeData from '@/lib/cluster/records/node-data';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import * as peers from '@/lib/cluster/observe/peers';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { sightWatches } from '@/lib/health/probes/hosts/sight';
 import { noteReadiness } from '@/lib/health/probes/node-readiness';
 import * as readiness from '@/lib/health/probes/readiness';

@@ -1,6 +1,6 @@
 // Whether a channel works is read from its stored messages and its last test, so it survives a restart.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { type SettingKey, writeSetting } from '@/lib/platform/db/write-setting';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/display-name';
+import { DisplayName } from '@/lib/core/names/display-name';
 import { expecting } from '@/lib/core/input/rule';
 import { ANNOUNCEMENTS, type Routing } from '@/lib/platform/announcements/routing';
 import { alertKinds } from '../checks/list';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Access, visibleClusters } from '@/lib/core/access';
+import { type Access, visibleClusters } from '@/lib/core/access/access';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { accepts } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';

@@ -1,4 +1,4 @@
-import { CLOCK_LIMIT_MS, hostsAheadBy } from '@/lib/core/clock';
+import { CLOCK_LIMIT_MS, hostsAheadBy } from '@/lib/core/time/clock';
 import { counted } from '@/lib/core/text';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
 import { isAway } from './excuses';

@@ -1,7 +1,7 @@
 // What a run, a maintenance or a deliberate stop excuses. No check decides this by itself.
 
 import type { Maintenance } from '@/lib/cluster/records/maintenance';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { isImpaired } from '@/lib/state/faults';
 import { incidentsOf } from '@/lib/state/incidents';

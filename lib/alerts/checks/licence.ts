@@ -1,4 +1,4 @@
-import { licenceDaysLeft } from '@/lib/core/licence-days';
+import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { counted, type Text } from '@/lib/core/text';
 import { firstExpiry } from '@/lib/monitoring/status/first-expiry';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';

@@ -1,4 +1,4 @@
-import { mentionsError } from '@/lib/core/system-errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { lineHead } from '@/lib/monitoring/logs/format';
 import type { LogHit } from '../observe/types';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';

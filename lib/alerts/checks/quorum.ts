@@ -1,5 +1,5 @@
 // The leader and the quorum, as the controllers themselves have them. What Deck cannot see raises nothing.
-import { hasMajority, majorityOf } from '@/lib/core/majority';
+import { hasMajority, majorityOf } from '@/lib/core/topology/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { type Quorum, quorumOf } from '@/lib/state/quorum';
 import { type Checks, type Observed, type Scene, seeNextStep, standard } from './check';

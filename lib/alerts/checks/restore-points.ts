@@ -1,4 +1,4 @@
-import { hostsAheadBy, isFuture } from '@/lib/core/clock';
+import { hostsAheadBy, isFuture } from '@/lib/core/time/clock';
 import { groupBy } from '@/lib/core/group-by';
 import type { Remedy } from '@/lib/core/text';
 import {

@@ -1,4 +1,4 @@
-import { type NamedCluster, withEnvironment } from '@/lib/core/cluster-environment';
+import { type NamedCluster, withEnvironment } from '@/lib/core/names/cluster-environment';
 import { formatTime } from '@/lib/core/format/units';
 import { singleLine } from '@/lib/core/show';
 import { counted, type Locale, pick, type Remedy, type Text } from '@/lib/core/text';

@@ -1,6 +1,6 @@
 // A channel's alerts and announcements are stored in two tables, but form one queue.
 import 'server-only';
-import { namedCluster } from '@/lib/core/cluster-environment';
+import { namedCluster } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { announce } from '@/lib/platform/db/changes/announce';

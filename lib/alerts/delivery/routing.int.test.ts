@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import { announce } from '@/lib/platform/announcements/announce';
 import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';

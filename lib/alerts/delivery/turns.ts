@@ -1,6 +1,6 @@
 // A chat service limits each robot, however many channels use it.
 import 'server-only';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { type ChatService, WebhookConfig } from '../channels/channel-schemas';
 import { openSecrets } from '../channels/channel-secrets';

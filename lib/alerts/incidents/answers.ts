@@ -1,7 +1,7 @@
 import 'server-only';
 import { obstaclesTo } from '@/lib/change-control/obstacles';
-import { type Access, roleOn } from '@/lib/core/access';
-import type { AppError } from '@/lib/core/errors';
+import { type Access, roleOn } from '@/lib/core/access/access';
+import type { AppError } from '@/lib/core/errors/errors';
 import { databaseFault } from '@/lib/platform/db/write-check';
 import { answersOf } from '@/lib/state/answer';
 import type { Answers, Step } from '@/lib/state/answers';

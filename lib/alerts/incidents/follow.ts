@@ -1,6 +1,6 @@
 // Opens, updates and closes the stored incidents.
 import 'server-only';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Alert, Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

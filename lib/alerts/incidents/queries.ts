@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access';
-import { namedCluster } from '@/lib/core/cluster-environment';
+import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access/access';
+import { namedCluster } from '@/lib/core/names/cluster-environment';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { forNodes } from '@/lib/inventory/hosts/node-address';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { NamedCluster } from '@/lib/core/cluster-environment';
+import type { NamedCluster } from '@/lib/core/names/cluster-environment';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, alertKinds } from '../checks/list';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { recordedState } from '@/lib/cluster/observe/recorded';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { scheduleActor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { notVisible } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { QueueLimits } from '@/lib/monitoring/streams/rows';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

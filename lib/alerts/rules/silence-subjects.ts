@@ -1,6 +1,6 @@
 import 'server-only';
 import { closest } from 'fastest-levenshtein';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';

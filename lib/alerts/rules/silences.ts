@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Access, visibleClusters } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, visibleClusters } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { Moment } from '@/lib/core/input/dates';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

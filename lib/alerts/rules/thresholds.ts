@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Access, notVisible, visibleClusters } from '@/lib/core/access';
+import { type Access, notVisible, visibleClusters } from '@/lib/core/access/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type AlertKind, alertKinds } from '../checks/list';

@@ -1,5 +1,5 @@
-import { NOTE } from '@/lib/core/fixed-notes';
-import { adviceFor, NOT_TLS, networkSymptoms, type Symptom } from '@/lib/core/symptoms';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
+import { adviceFor, NOT_TLS, networkSymptoms, type Symptom } from '@/lib/core/errors/symptoms';
 import type { Text } from '@/lib/core/text';
 
 const symptoms: Symptom[] = [

@@ -1,5 +1,5 @@
 import 'server-only';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import { singleLine, visibleLines } from '@/lib/core/show';
 import type { EmailConfig, Outcome } from '../channels/channel-schemas';
 import type { Notice } from '../delivery/compose';

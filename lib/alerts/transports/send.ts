@@ -1,6 +1,6 @@
 import 'server-only';
 import { env } from '@/lib/core/env';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { Locale } from '@/lib/core/text';
 import { routingOf } from '@/lib/platform/announcements/routing';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';

@@ -1,5 +1,5 @@
-import { NOTE } from '@/lib/core/fixed-notes';
-import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/symptoms';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
+import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/errors/symptoms';
 import type { Text } from '@/lib/core/text';
 
 /** DingTalk uses one code for all its security settings, so its messages tell them apart, in either language. */

@@ -1,7 +1,7 @@
 import 'server-only';
 import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
-import { type Access, can, visibleClusters } from '@/lib/core/access';
-import type { RoleName } from '@/lib/core/roles';
+import { type Access, can, visibleClusters } from '@/lib/core/access/access';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { usableHosts, visibleHosts } from '@/lib/inventory/hosts/visible';

@@ -2,7 +2,7 @@ import 'server-only';
 import { isIP } from 'node:net';
 import { readClaims } from '@/lib/cluster/records/read-claims';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { HostSpec } from '@/lib/core/topology/spec';
 import { withProposedControllers } from '@/lib/operations/scaling/propose-controllers';
 import type { SetupInput } from '@/lib/operations/scaling/schemas';

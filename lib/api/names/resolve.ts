@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { type Catalog, catalogs, type NameScope } from './catalogs';
 import { listed, type Named, select } from './select';

@@ -1,5 +1,5 @@
 // How a word selects an item. The API and the command line share it.
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 

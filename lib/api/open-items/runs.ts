@@ -2,7 +2,7 @@ import 'server-only';
 import { awaitingApproval, isRequester } from '@/lib/change-control/approvers';
 import { holdOf } from '@/lib/change-control/hold';
 import { waysAfterRun } from '@/lib/cluster/observe/run-ways';
-import { can } from '@/lib/core/access';
+import { can } from '@/lib/core/access/access';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';

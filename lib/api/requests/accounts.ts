@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import {
   accountsOf,
   changeRight,

@@ -5,7 +5,7 @@ import { findIncidents, openIncidents } from '@/lib/alerts/incidents/queries';
 import type { IncidentView } from '@/lib/alerts/incidents/view';
 import { severities } from '@/lib/alerts/severity';
 import { OfCluster } from '@/lib/cluster/records/schemas';
-import { notVisible, visibleClusters, wantedClusters } from '@/lib/core/access';
+import { notVisible, visibleClusters, wantedClusters } from '@/lib/core/access/access';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { db } from '@/lib/platform/db/client';
 import type { Alert as Stored } from '@/lib/platform/db/generated/client';

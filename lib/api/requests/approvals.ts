@@ -4,8 +4,8 @@ import { approveRequest, dryRunRequest, rejectRequest, withdrawRequest } from '@
 import { getRequest, listRequests } from '@/lib/change-control/queries';
 import { reviewNow } from '@/lib/change-control/review-now';
 import { RequestState, RequestSummary, StartOptions } from '@/lib/change-control/schemas';
-import { wantedClusters } from '@/lib/core/access';
-import { hasRole } from '@/lib/core/roles';
+import { wantedClusters } from '@/lib/core/access/access';
+import { hasRole } from '@/lib/core/access/roles';
 import { Paging, pageOf, textCursor, toPage } from '../paging';
 import { request } from '../request';
 import { FileDiff, Finding, named, PlanSummary, Problem, Stage, Started, Text } from '../schemas';

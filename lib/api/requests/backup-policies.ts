@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { db } from '@/lib/platform/db/client';
 import { findPoints } from '@/lib/table-backups/policies/find-points';
 import { deletePolicy, savePolicy } from '@/lib/table-backups/policies/policies';

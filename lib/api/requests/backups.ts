@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import type { BackupView, StoredFiles } from '@/lib/cluster/backup-files/types';
-import { notVisible } from '@/lib/core/access';
-import { versionOf } from '@/lib/core/versions';
+import { notVisible } from '@/lib/core/access/access';
+import { versionOf } from '@/lib/core/changes/versions';
 import { savedBackupSettings } from '@/lib/operations/metadata-backup/saved-settings';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';

@@ -4,7 +4,7 @@ import { ChannelInput, EmailConfig, WebhookConfig } from '@/lib/alerts/channels/
 import { createChannel, deleteChannel, listChannels, updateChannel } from '@/lib/alerts/channels/channels';
 import { savedChannel } from '@/lib/alerts/channels/saved';
 import { testChannel } from '@/lib/alerts/channels/test-channel';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { DECK_ITSELF } from '@/lib/platform/announcements/routing';
 import { byId, requireClusterIds } from '../lookups';
 import { Paging, pageList, pageOf } from '../paging';

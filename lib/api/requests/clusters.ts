@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { openAlertCounts } from '@/lib/alerts/incidents/queries';
 import { listClusters } from '@/lib/cluster/records/queries';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
-import { ENVIRONMENTS } from '@/lib/core/cluster-environment';
+import { ENVIRONMENTS } from '@/lib/core/names/cluster-environment';
 import { fleetRows } from '@/lib/health/fleet';
 import { healthIfKnown } from '@/lib/health/health';
 import { liveState } from '@/lib/monitoring/status/live-state';

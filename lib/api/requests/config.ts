@@ -5,7 +5,7 @@ import { listRevisions } from '@/lib/cluster/revisions/history';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { failUnappliedRevisions } from '@/lib/cluster/revisions/store';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import type { Subject } from '@/lib/core/subjects';
+import type { Subject } from '@/lib/core/changes/subjects';
 import { RevisionInput } from '@/lib/operations/configure/schemas';
 import { shownConfig, shownDrift, shownRevision } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';

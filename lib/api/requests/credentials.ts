@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { credentialChoices, saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
 import { CredentialInput, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
 import { deleteCredential, listCredentials, markOfCredential } from '@/lib/inventory/hosts/credentials';

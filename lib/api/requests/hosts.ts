@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { allowHostRetry } from '@/lib/cluster/records/rejected-logins';
-import { notVisible } from '@/lib/core/access';
-import { versionOf } from '@/lib/core/versions';
+import { notVisible } from '@/lib/core/access/access';
+import { versionOf } from '@/lib/core/changes/versions';
 import { addHosts } from '@/lib/inventory/hosts/add-hosts';
 import { requireUnshared } from '@/lib/inventory/hosts/change-login';
 import { editHost } from '@/lib/inventory/hosts/check-hosts';

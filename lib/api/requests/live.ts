@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { rulesFor } from '@/lib/alerts/rules/rules';
 import { OfCluster } from '@/lib/cluster/records/schemas';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type EventWriter, eventStreamHeaders } from '@/lib/core/http/sse';
 import { chartEvents } from '@/lib/health/chart-events';
 import { type Charts, MOST_LINES } from '@/lib/monitoring/overview/chart-events';

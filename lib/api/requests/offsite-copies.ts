@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { wantedClusters } from '@/lib/core/access';
+import { wantedClusters } from '@/lib/core/access/access';
 import { db } from '@/lib/platform/db/client';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
 import { troubledTargets } from '@/lib/table-backups/restore-points/directories';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ControlledReview } from '@/lib/change-control/start';
 import { ClusterEnvironment } from '@/lib/cluster/records/schemas';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { withKeys } from '../finding-keys';
 import { DiffLine, Finding, named, PlanSummary, Problem, Stage, Text } from '../schemas';
 

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { reviewedDryRun } from '@/lib/change-control/dry-run';
 import { Basis, Consent, PageOptions, StartOptions } from '@/lib/change-control/schemas';
 import { reviewOperation, startFromPage, startOperation } from '@/lib/change-control/start';
-import type { Subject } from '@/lib/core/subjects';
+import type { Subject } from '@/lib/core/changes/subjects';
 import type { SetupInput } from '@/lib/operations/scaling/schemas';
 import { dryRun, type Operation } from '@/lib/operations/operation';
 import { consoleReview } from '@/lib/operations/review/console-word';

@@ -5,8 +5,8 @@ import { ownAccountsOf } from '@/lib/cluster/records/query-access';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { download } from '@/lib/core/http/download';
 import { webStream } from '@/lib/core/http/web-stream';
-import type { Subject } from '@/lib/core/subjects';
-import { versionOf } from '@/lib/core/versions';
+import type { Subject } from '@/lib/core/changes/subjects';
+import { versionOf } from '@/lib/core/changes/versions';
 import { historyOf } from '@/lib/workspace/query/history';
 import { OneScriptInput, runOneScript, scriptTarget } from '@/lib/workspace/query/one-script';
 import {

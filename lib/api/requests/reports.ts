@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
-import { versionOf } from '@/lib/core/versions';
+import { notVisible } from '@/lib/core/access/access';
+import { versionOf } from '@/lib/core/changes/versions';
 import { createReport } from '@/lib/health/reports/create';
 import { reportById, reportsView } from '@/lib/health/reports/queries';
 import { ScheduleInput, saveReportSchedule } from '@/lib/health/reports/schedule';

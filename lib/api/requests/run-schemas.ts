@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkNames } from '@/lib/core/cannot-tell';
+import { checkNames } from '@/lib/core/findings/cannot-tell';
 import { runStatuses } from '@/lib/runs/view';
 import { named, Problem, Text, Time } from '../schemas';
 import { Dropped } from './time-partitions';

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { storeRunError } from '@/lib/testing/rows';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { ConfirmInput, confirmHeld } from '@/lib/deck-recovery/restore/confirm';
 import { download } from '@/lib/core/http/download';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { shownJobs } from '@/lib/page-data/background-jobs';
 import { ConfigurationSettings, saveConfigurationSettings } from '@/lib/platform/settings/configuration';
 import { createMetricsToken, removeMetricsToken } from '@/lib/platform/settings/metrics-token';

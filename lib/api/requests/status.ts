@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { answersFor } from '@/lib/alerts/incidents/answers';
-import type { Access } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import type { Access } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { healthIfKnown } from '@/lib/health/health';
 import type { Health as Assessed } from '@/lib/health/types';
 import { observedState } from '@/lib/monitoring/last-known/observed';

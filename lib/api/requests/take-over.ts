@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { Consent } from '@/lib/change-control/schemas';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { droppingRejected } from '@/lib/inventory/hosts/tried-logins';
 import { applyRepair } from '@/lib/operations/take-over/apply-repair';
 import { discoverClusters } from '@/lib/operations/take-over/discover';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { databaseAges, timeDatabases } from '@/lib/partitions/ages/read';
 import { TableRef } from '@/lib/workspace/data/types';
 import { request } from '../request';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
-import { roles } from '@/lib/core/roles';
+import { notVisible } from '@/lib/core/access/access';
+import { roles } from '@/lib/core/access/roles';
 import { CreateTokenInput } from '@/lib/identity/tokens/schemas';
 import { createToken, revokeToken } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { versionOf } from '@/lib/core/versions';
+import { versionOf } from '@/lib/core/changes/versions';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { listUsers } from '@/lib/identity/auth/update-user';
 import { unseenExpiries } from '@/lib/identity/tokens/tokens';

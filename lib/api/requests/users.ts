@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { roles } from '@/lib/core/roles';
-import { versionOf } from '@/lib/core/versions';
+import { roles } from '@/lib/core/access/roles';
+import { versionOf } from '@/lib/core/changes/versions';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
 import {

@@ -1,4 +1,4 @@
-import { type CheckName, waivableChecks } from '@/lib/core/cannot-tell';
+import { type CheckName, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Text } from '@/lib/core/text';
 

@@ -1,4 +1,4 @@
-import { type Environment, withEnvironment } from '@/lib/core/cluster-environment';
+import { type Environment, withEnvironment } from '@/lib/core/names/cluster-environment';
 import { formatTime } from '@/lib/core/format/units';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Answers, Step } from '@/lib/api/answers';

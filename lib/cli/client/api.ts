@@ -4,7 +4,7 @@ import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
-import { AppError, isDatabaseCode } from '@/lib/core/errors';
+import { AppError, isDatabaseCode } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import type { Page } from '@/lib/api/paging';

@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { selfSigned } from '@/e2e/support/certificate';
 import { documentOf } from '@/lib/cluster/revisions/documents';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import type { Flags } from '../usage';
 import { runClient } from './main';

@@ -1,6 +1,6 @@
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { BOM } from '@/lib/core/encoding/bom';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { UsageError } from '../usage-error';
 import { writeFiles } from '../write-files';
 import { reportDifferences } from './config-diff';

@@ -1,4 +1,4 @@
-import { withEnvironment } from '@/lib/core/cluster-environment';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { roleWords } from '@/lib/core/topology/role-words';
 import type { Comparison } from '@/lib/api/requests/config-compare';
 import { type Held, heldLines, kindWords, noDifferences } from '@/lib/operations/configure/compare/words';

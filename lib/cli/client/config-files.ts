@@ -6,7 +6,7 @@ import { deckCommand } from '@/lib/core/commands/deck-command';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { classify } from '@/lib/core/config/tree';
 import { withoutBom } from '@/lib/core/encoding/bom';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { show } from '@/lib/core/show';
 import type { Config } from '@/lib/api/requests/config';
 import { LOCK_FILE, readDecoded } from '../read-files';

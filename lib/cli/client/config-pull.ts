@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { keepingLayout } from '@/lib/core/config/layout';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { writeFiles } from '../write-files';
 import { type ConfigFile, compare, plain, writeLock } from './config-files';
 import type { Context } from './context';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type Consent, needsToken, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/consent';
-import { type Finding, forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Consent, needsToken, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/findings/consent';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { refusalFor } from '@/lib/operations/review/refusal';
 import { operations } from '@/lib/registry/kinds';
 import { dataUnchecked, dataWritten } from '@/lib/safety/rewind/findings';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { allowRetry } from '@/lib/core/login-guard';
+import { allowRetry } from '@/lib/core/access/login-guard';
 import { db } from '@/lib/platform/db/client';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { newCluster } from '@/lib/testing/runs/database';

@@ -1,4 +1,4 @@
-import { isSshFailure } from '@/lib/core/host-failures';
+import { isSshFailure } from '@/lib/core/errors/host-failures';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import type { Host } from '@/lib/api/requests/hosts';
 import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';

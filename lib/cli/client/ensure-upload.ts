@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Remedy } from '@/lib/core/text';
 import { packageFileName, parsePackageName } from '@/lib/inventory/packages/name';
 import { isSavedImage } from '@/lib/inventory/packages/saved-image';

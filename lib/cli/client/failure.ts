@@ -1,4 +1,4 @@
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import type { Problem } from '@/lib/api/schemas';

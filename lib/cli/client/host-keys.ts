@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import type { Host } from '@/lib/api/requests/hosts';
 import { locationOf } from '@/lib/inventory/hosts/address-range';

@@ -1,4 +1,4 @@
-import { byNodeAddress } from '@/lib/core/host-label';
+import { byNodeAddress } from '@/lib/core/names/host-label';
 import type { Context } from './context';
 
 /** Lets the output name the hosts that the token sees. If Deck does not tell, hosts go by their addresses. */

@@ -3,8 +3,8 @@
 import { createHmac } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '@/lib/core/encoding/decode';
-import { isAppError } from '@/lib/core/errors';
-import { isSystemError } from '@/lib/core/system-errors';
+import { isAppError } from '@/lib/core/errors/errors';
+import { isSystemError } from '@/lib/core/errors/system-errors';
 import type { Endpoint } from '@/lib/inventory/hosts/address-range';
 import { describeHostKey } from '@/lib/protocols/ssh/fingerprint';
 import { UsageError } from '../usage-error';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostOutcome } from '@/lib/change-control/host-maintenance';
-import { ENVIRONMENTS, withEnvironment } from '@/lib/core/cluster-environment';
-import { byNodeAddress } from '@/lib/core/host-label';
+import { ENVIRONMENTS, withEnvironment } from '@/lib/core/names/cluster-environment';
+import { byNodeAddress } from '@/lib/core/names/host-label';
 import type { HostReview } from '@/lib/api/requests/host-maintenance';
 import type { DryRun } from '@/lib/api/requests/operation-schemas';
 import type { Direction } from '@/lib/operations/maintenance/scope';

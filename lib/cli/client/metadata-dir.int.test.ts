@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
 import { failed, withClient } from '@/lib/testing/client-context';

@@ -1,7 +1,7 @@
 // A known host at a new SSH address must not be added a second time.
 
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Host } from '@/lib/api/requests/hosts';
 import { type Endpoint, locationOf } from '@/lib/inventory/hosts/address-range';
 import type { Context } from './context';

@@ -1,6 +1,6 @@
 import widthOf from 'fast-string-width';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { givenName } from '@/lib/core/host-label';
+import { givenName } from '@/lib/core/names/host-label';
 import { visible } from '@/lib/core/show';
 import type { Locale, Remedy, Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/api/schemas';

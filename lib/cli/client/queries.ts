@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { instantOf } from '@/lib/core/input/typed-date';
 import { durationOf } from '@/lib/workspace/workload/period';

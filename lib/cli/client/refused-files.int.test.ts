@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { ending, fixedClient } from '@/lib/testing/fixed-client';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import type { Flags } from '../usage';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 
 import { expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { monday, tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { ended } from '@/lib/testing/runs/plans';

@@ -1,7 +1,7 @@
 import type { Started } from '@/lib/change-control/schemas';
 import { reviewWords } from '@/lib/change-control/state-names';
-import { withEnvironment } from '@/lib/core/cluster-environment';
-import type { Difference } from '@/lib/core/differences';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
+import type { Difference } from '@/lib/core/changes/differences';
 import { singleLine } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { RequestView } from '@/lib/api/requests/approvals';

@@ -3,7 +3,7 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { z } from 'zod';
-import { isSystemError } from '@/lib/core/system-errors';
+import { isSystemError } from '@/lib/core/errors/system-errors';
 import { UsageError } from '../usage-error';
 
 export const TOKEN = /^deck_[\w-]+$/;

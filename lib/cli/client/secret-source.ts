@@ -1,7 +1,7 @@
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { z } from 'zod';
-import { isSystemError } from '@/lib/core/system-errors';
+import { isSystemError } from '@/lib/core/errors/system-errors';
 import { readDecoded } from '../read-files';
 import { UsageError } from '../usage-error';
 

@@ -1,5 +1,5 @@
 import { destroyStates } from '@/lib/cluster/records/destroyed';
-import { environmentMark } from '@/lib/core/cluster-environment';
+import { environmentMark } from '@/lib/core/names/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/api/requests/clusters';

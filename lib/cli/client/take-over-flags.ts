@@ -1,4 +1,4 @@
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { CredentialInput, mayBecome, SshLogin, UnixUser } from '@/lib/inventory/hosts/credential-schemas';
 import { parseHostList } from '@/lib/inventory/hosts/host-list';
 import type { Flags } from '../usage';

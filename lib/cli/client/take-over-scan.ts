@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { Discovery } from '@/lib/api/requests/take-over';
 import { severityWords } from '../report';

@@ -4,7 +4,7 @@ import { cleanHosts, sandbox } from '@/e2e/support/hosts';
 import { startWithRows } from '@/e2e/support/standalone-by-hand';
 import { removeByHand, setUpByHand } from '@/e2e/support/typing';
 import { withNamesAsDdb } from '@/e2e/support/with-names';
-import { allRejections } from '@/lib/core/login-guard';
+import { allRejections } from '@/lib/core/access/login-guard';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';

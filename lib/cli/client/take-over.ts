@@ -1,6 +1,6 @@
 import { ClusterName } from '@/lib/cluster/records/schemas';
-import { ENVIRONMENTS, environmentOf, withEnvironment } from '@/lib/core/cluster-environment';
-import { forbids } from '@/lib/core/finding';
+import { ENVIRONMENTS, environmentOf, withEnvironment } from '@/lib/core/names/cluster-environment';
+import { forbids } from '@/lib/core/findings/finding';
 import type { Page } from '@/lib/api/paging';
 import type { Run } from '@/lib/api/requests/run-schemas';
 import type { TakeOverReview } from '@/lib/api/requests/take-over';

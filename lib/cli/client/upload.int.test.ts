@@ -2,7 +2,7 @@ import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { packagePath } from '@/lib/inventory/packages/receive';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';

@@ -1,4 +1,4 @@
-import type { Environment } from '@/lib/core/cluster-environment';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import { actorName } from '@/lib/core/format/actor-name';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { gatewayError } from '@/lib/core/http/gateway-error';
 import type { Text } from '@/lib/core/text';
 import { addressOf } from './connection';

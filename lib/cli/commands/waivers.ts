@@ -1,4 +1,4 @@
-import { checkNames } from '@/lib/core/cannot-tell';
+import { checkNames } from '@/lib/core/findings/cannot-tell';
 import { CLUSTER, type Command, type Positional } from './command';
 
 const CHECK: Positional = {

@@ -1,7 +1,7 @@
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { isHidden, requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { BackupEntry, BackupItem, LinkedItem } from './manifest';
 import { parentsOf } from './owned';
 

@@ -1,6 +1,6 @@
-import { AppError, findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError, findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { counted, type Remedy } from '@/lib/core/text';
 import { oddFile } from './commands';
 

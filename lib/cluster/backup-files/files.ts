@@ -8,7 +8,7 @@ import type { InstalledAt } from '@/lib/cluster/records/node';
 import { freeKilobytes, parseFreeBytes } from '@/lib/core/commands/disk-space';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { mentionsError } from '@/lib/core/system-errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import type { RestoreBackupArgs, TakeBackupArgs } from './args';
 import { copyPart, listAndCopyPart, listEntries, type Part, parseEntries } from './commands';

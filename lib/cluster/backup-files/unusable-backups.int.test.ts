@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as markers from '@/lib/cluster/installations/marker';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { put } from '@/lib/testing/local-cluster';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import manifest from '@/package.json';
 import { storedRow } from './check';
 import { featureState, featuresOf } from './features';

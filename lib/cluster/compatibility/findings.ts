@@ -1,7 +1,7 @@
 import { knownSteps } from '@/lib/cluster/records/known-steps';
-import { inDoubt } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { FULL_SUPPORT, isFullySupported } from '@/lib/protocols/dolphindb/releases';
 import { stepsOf } from '@/lib/runs/find-steps';

@@ -1,5 +1,5 @@
-import { isFuture } from '@/lib/core/clock';
-import type { ReaderTest } from '@/lib/core/readers';
+import { isFuture } from '@/lib/core/time/clock';
+import type { ReaderTest } from '@/lib/core/dolphindb/readers';
 import type { Text } from '@/lib/core/text';
 import { capabilityOf } from '@/lib/protocols/dolphindb/capabilities';
 import type { ValueKind } from '@/lib/protocols/dolphindb/capability';

@@ -1,7 +1,7 @@
 import { listContents } from '@/lib/core/commands/contents';
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import type { Remedy } from '@/lib/core/text';
 import { closedParent, openParent } from '@/lib/inventory/hosts/probe/fix-commands';
 import type { HostContext } from '@/lib/runs/action';

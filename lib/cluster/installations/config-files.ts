@@ -1,7 +1,7 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { keepingLayout } from '@/lib/core/config/layout';
 import { secretsIn } from '@/lib/core/config/secret-values';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { readConfigText, writeConfigText } from './config-text';

@@ -4,7 +4,7 @@ import { secretsIn } from '@/lib/core/config/secret-values';
 import { READABLE_CONFIG_BYTES } from '@/lib/core/config/size-limits';
 import { decodeConfig } from '@/lib/core/encoding/decode';
 import { encodeLike } from '@/lib/core/encoding/encode';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { CHECK_MS, preferringRoot } from './remote';
 

@@ -2,7 +2,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { freeKilobytes, parseFreeBytesOrZero } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { describeOwner, type PortOwner } from './process/port-scan';

@@ -1,7 +1,7 @@
 import { posix as path } from 'node:path';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 /** A symbolic link that leads to an installation's binaries or to a directory above them. */
 export interface InstallLink {

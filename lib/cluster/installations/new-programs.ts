@@ -1,7 +1,7 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { ownPathsOf, pathsOf } from './paths';
 import { longRunning, runCheck } from './remote';

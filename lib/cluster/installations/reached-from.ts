@@ -1,5 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { connectTo, parseReached } from '@/lib/inventory/hosts/probe/reach-commands';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 

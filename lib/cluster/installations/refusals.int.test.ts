@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { readdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
+import { AppError } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
 import { atOnce } from '@/lib/testing/at-once';
 import { outcome } from '@/lib/testing/outcome';
 import { absentNode, replying, scriptedContext } from '@/lib/testing/stubs';

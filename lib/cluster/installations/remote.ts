@@ -1,4 +1,4 @@
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 

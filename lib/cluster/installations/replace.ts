@@ -2,7 +2,7 @@ import type { InstalledAt } from '@/lib/cluster/records/node';
 import { listContents } from '@/lib/core/commands/contents';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import type { PackageArgs } from './args';
 import type { Marker } from './marker';

@@ -1,6 +1,6 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import type { NewProgramsArgs } from './args';
 import { ownMarker } from './claim';

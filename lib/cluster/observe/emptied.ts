@@ -3,7 +3,7 @@ import pMap from 'p-map';
 import { missingCommand, showsMissing } from '@/lib/cluster/installations/missing';
 import { CHECK_MS, runCheck } from '@/lib/cluster/installations/remote';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import type { ClusterState, HostState } from '@/lib/state/types';
 

@@ -1,6 +1,6 @@
 // Applies what a review has found to the recorded state. Pure.
-import { isNoResponse, isSshFailure } from '@/lib/core/host-failures';
-import { hasMajority } from '@/lib/core/majority';
+import { isNoResponse, isSshFailure } from '@/lib/core/errors/host-failures';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { evaluateNode, SILENT_TIMES } from '@/lib/state/node/evaluate';

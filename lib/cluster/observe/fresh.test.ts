@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { nodeStatus, seenOrAsked, statusAfterElection } from '@/lib/cluster/rollout/status-snapshot';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { soundState } from '@/lib/state/layout';
 import { caseOf } from '@/lib/testing/case';

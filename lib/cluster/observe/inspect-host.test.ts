@@ -2,7 +2,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { rememberingSilence, silentAddresses } from '@/lib/core/async/silence';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { caseOf } from '@/lib/testing/case';

@@ -7,7 +7,7 @@ import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { closeAfter } from '@/lib/core/async/closing';
 import { silentAddresses } from '@/lib/core/async/silence';
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import { holdsData } from '@/lib/core/topology/roles';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -2,7 +2,7 @@ import 'server-only';
 import pMap from 'p-map';
 import { CHECK_MS, runCheck } from '@/lib/cluster/installations/remote';
 import { foreignAddressIn, foreignCommand } from '@/lib/core/commands/foreign-address';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { HOSTS_AT_ONCE } from '@/lib/runs/steps';
 import type { ClusterState, HostState } from '@/lib/state/types';

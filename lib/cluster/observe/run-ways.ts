@@ -1,5 +1,5 @@
 import 'server-only';
-import { isNoResponse } from '@/lib/core/host-failures';
+import { isNoResponse } from '@/lib/core/errors/host-failures';
 import { getRunView } from '@/lib/runs/queries';
 import type { ClusterState } from '@/lib/state/types';
 import { type WaysOn, waysOn } from '@/lib/state/ways-on';

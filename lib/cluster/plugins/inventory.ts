@@ -10,7 +10,7 @@ import { type Setting, settingsOf } from '@/lib/cluster/revisions/named-files';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import type { ConfigView } from '@/lib/cluster/revisions/types';
 import { configView } from '@/lib/cluster/revisions/view';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { version } from '@/lib/protocols/dolphindb/nodes';

@@ -3,7 +3,7 @@ import { FILE_SYSTEM_PATTERN } from '@/lib/core/commands/contents';
 import { REAL_PATH } from '@/lib/core/commands/directories';
 import { quoteAll } from '@/lib/core/commands/quote';
 import { decodeText } from '@/lib/core/encoding/decode';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Description, isSamePlugin, parseDescription } from '@/lib/inventory/plugins/description';
 import type { PluginLoad } from '@/lib/inventory/plugins/schemas';
 import { loadsIn } from '@/lib/inventory/plugins/script-loads';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Access, can } from '@/lib/core/access';
-import { allRejections } from '@/lib/core/login-guard';
+import { type Access, can } from '@/lib/core/access/access';
+import { allRejections } from '@/lib/core/access/login-guard';
 import type { Text } from '@/lib/core/text';
 import { memoryInput, sharedValue } from '@/lib/platform/db/shared-value';
 import { blockedText } from './certificate-trust';

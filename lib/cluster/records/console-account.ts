@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Remedy } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { EVERYWHERE, outside, withAddresses } from '@/lib/inventory/hosts/address-range';

@@ -1,6 +1,6 @@
 // A destroyed cluster keeps its row, for its history, its backups and the way back.
 
-import { type AppError, refusalOf } from '@/lib/core/errors';
+import { type AppError, refusalOf } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { destroyed } from '@/lib/state/refusals/unfinished';

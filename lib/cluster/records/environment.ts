@@ -1,6 +1,6 @@
 import 'server-only';
 import type { z } from 'zod';
-import { type Environment, environmentOf } from '@/lib/core/cluster-environment';
+import { type Environment, environmentOf } from '@/lib/core/names/cluster-environment';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { ClusterEnvironment, OfCluster } from './schemas';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { containerPaths } from '@/lib/core/topology/compose';
 import { installationDir, isWorker, nodesOn } from '@/lib/core/topology/nodes';
 import { installationsOf } from '@/lib/core/topology/render';

@@ -1,5 +1,5 @@
-import { AppError } from '@/lib/core/errors';
-import { sha256 as hashOf } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 as hashOf } from '@/lib/core/hashes/sha256';
 import { sources } from './sources';
 
 /** Returns the content of a stored licence. Throws LICENCE-CHANGED if it differs from the planned one. */

@@ -1,5 +1,5 @@
 import 'server-only';
-import { NO_ROLE } from '@/lib/core/access';
+import { NO_ROLE } from '@/lib/core/access/access';
 import { db, type Tx } from '@/lib/platform/db/client';
 
 /**

@@ -1,7 +1,7 @@
 import 'server-only';
 import { readClaims, readClaimsOnOwnHosts } from '@/lib/cluster/records/read-claims';
 import { inTurns } from '@/lib/core/async/in-turns';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { lintSteps } from '@/lib/core/lint/lint';
 import { unknownNameAsAdvice } from '@/lib/core/lint/unknown-name';
 import { type Claims, ofClusters } from '@/lib/core/topology/claims';

@@ -1,7 +1,7 @@
 // Gives sessions the tunnel to a node's host, and the records that say what may be sent without it (ADR 095).
 import 'server-only';
 import { mapStrings, shownValue } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { targetFor } from '@/lib/inventory/hosts/target';

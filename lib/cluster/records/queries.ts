@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
-import { environmentOf } from '@/lib/core/cluster-environment';
+import { type Access, fullAccess, visibleClusters } from '@/lib/core/access/access';
+import { environmentOf } from '@/lib/core/names/cluster-environment';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes, ofMember } from '@/lib/inventory/hosts/node-address';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { roleTooLow } from '@/lib/core/access';
-import type { RoleName } from '@/lib/core/roles';
+import { roleTooLow } from '@/lib/core/access/access';
+import type { RoleName } from '@/lib/core/access/roles';
 import { db, type Tx } from '@/lib/platform/db/client';
 
 /** Who needs their own DolphinDB account to run scripts and read rows. */

@@ -11,7 +11,7 @@ import {
   type RejectionStore,
   rejectionOf,
   setRejectionStore,
-} from '@/lib/core/login-guard';
+} from '@/lib/core/access/login-guard';
 import type { Text } from '@/lib/core/text';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { db } from '@/lib/platform/db/client';

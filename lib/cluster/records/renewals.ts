@@ -2,7 +2,7 @@
 import 'server-only';
 import { X509Certificate } from 'node:crypto';
 import { closeAfter } from '@/lib/core/async/closing';
-import { stakesIn } from '@/lib/core/consent';
+import { stakesIn } from '@/lib/core/findings/consent';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { db } from '@/lib/platform/db/client';
 import { newestFirst } from '@/lib/runs/order';

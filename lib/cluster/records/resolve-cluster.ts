@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes, ofMember } from '@/lib/inventory/hosts/node-address';
 import { db, type Tx } from '@/lib/platform/db/client';

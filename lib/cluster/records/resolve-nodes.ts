@@ -2,7 +2,7 @@ import 'server-only';
 import { locate, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { hostsOf, noSuchCluster, rowsOf, sharedLayout } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 

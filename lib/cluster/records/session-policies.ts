@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ReaderTest } from '@/lib/core/readers';
+import type { ReaderTest } from '@/lib/core/dolphindb/readers';
 import { singleton } from '@/lib/core/singleton';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differences } from '@/lib/core/differences';
+import { differences } from '@/lib/core/changes/differences';
 import { diffLines } from '@/lib/runs/diff';
 import { auditedEdits } from './audited-edits';
 

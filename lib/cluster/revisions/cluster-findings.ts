@@ -2,7 +2,7 @@ import 'server-only';
 import { lintContext, lintDraft } from '@/lib/cluster/records/lint-draft';
 import { shownClaims } from '@/lib/cluster/records/read-claims';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { findingsOf, withoutStartClaims } from './findings';
 import { lastRead } from './last-read';

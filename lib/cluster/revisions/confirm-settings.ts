@@ -8,7 +8,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { parameter } from '@/lib/core/config/catalogue';
 import { sameValue } from '@/lib/core/config/same-value';
 import { isSecret } from '@/lib/core/config/secret-values';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { configValue } from '@/lib/protocols/dolphindb/dynamic-config';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { overrideOf } from './overrides';

@@ -6,7 +6,7 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { afresh } from '@/lib/core/async/answers';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { unparsedLines } from '@/lib/core/topology/unparsed';

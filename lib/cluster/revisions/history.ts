@@ -1,8 +1,8 @@
 import 'server-only';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { readdress } from '@/lib/core/config/readdress';
-import { AppError } from '@/lib/core/errors';
-import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
+import { AppError } from '@/lib/core/errors/errors';
+import { MAX_STORED_INTEGER } from '@/lib/core/input/stored-integer';
 import { type Locale, pick } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';

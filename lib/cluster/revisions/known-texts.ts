@@ -1,5 +1,5 @@
 import 'server-only';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { newestRevisions } from './store';
 

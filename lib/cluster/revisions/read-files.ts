@@ -2,7 +2,7 @@ import 'server-only';
 import { closeAfter } from '@/lib/core/async/closing';
 import { READABLE_CONFIG_BYTES } from '@/lib/core/config/size-limits';
 import { decodeConfig, type Encoding } from '@/lib/core/encoding/decode';
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Client } from '@/e2e/simulator/testing/client';
 import { joiningAccount } from '@/lib/cluster/installations/sessions/confirm-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { adoptDrift } from '@/lib/operations/configure/adopt-drift';
 import { setOnline } from '@/lib/operations/configure/online';

@@ -1,8 +1,8 @@
 import { entriesIn } from '@/lib/core/config/edit';
 import { kindOf } from '@/lib/core/config/edit-session';
 import { entryChanges } from '@/lib/core/config/merge';
-import type { Finding } from '@/lib/core/finding';
-import { mergeFindings } from '@/lib/core/merge-findings';
+import type { Finding } from '@/lib/core/findings/finding';
+import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import type { Text } from '@/lib/core/text';
 
 /** A finding at the setting that causes it. */

@@ -2,7 +2,7 @@ import 'server-only';
 import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ConfigRevision } from '@/lib/platform/db/generated/client';

@@ -1,6 +1,6 @@
 import type { ConfigChange, ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
 import type { EntryChange, Merge } from '@/lib/core/config/merge';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { DiffLine } from '@/lib/runs/view';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import type { CurrentDocument } from '@/lib/core/config/document';
 import { textWithRemedy } from '@/lib/core/remedies/remedies';
 import { singleton } from '@/lib/core/singleton';

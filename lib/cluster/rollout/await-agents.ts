@@ -5,7 +5,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { askControllers, ControllerGuard } from '@/lib/cluster/installations/sessions/controllers';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { namesOf } from '@/lib/core/topology/nodes';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { Action } from '@/lib/runs/action';

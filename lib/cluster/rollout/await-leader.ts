@@ -2,7 +2,7 @@ import { ControllersArgs } from '@/lib/cluster/installations/args';
 import { pollNodes, startOf } from '@/lib/cluster/installations/process/node-progress';
 import { askControllers, ControllerGuard } from '@/lib/cluster/installations/sessions/controllers';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { Action } from '@/lib/runs/action';
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { awaitScripts } from './await-scripts';
 
 vi.mock('./in-service', () => ({ isServing: async () => true }));

@@ -14,7 +14,7 @@ import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
 import { closeAfter } from '@/lib/core/async/closing';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { redactError } from '@/lib/protocols/dolphindb/redact';
 import { nodeTime, scheduledJobs } from '@/lib/protocols/dolphindb/scheduled-jobs';

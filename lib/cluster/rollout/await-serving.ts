@@ -2,7 +2,7 @@ import { pollNodes, startOf } from '@/lib/cluster/installations/process/node-pro
 import { collectEvidence, startError } from '@/lib/cluster/installations/process/start-failure';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import type { ActionContext, Wait } from '@/lib/runs/action';
 import { skippable } from '@/lib/runs/wait';
 import { isWaived } from '@/lib/runs/waivers';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { withoutExited } from './exited-nodes';
 
 vi.mock('@/lib/cluster/revisions/read-files', () => ({

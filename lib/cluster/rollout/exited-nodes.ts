@@ -6,7 +6,7 @@ import { processesOf } from '@/lib/cluster/installations/process/processes';
 import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 

@@ -1,8 +1,8 @@
 // What a review says about the conditions that the gate of a rolling operation waits for.
-import type { CheckName } from '@/lib/core/cannot-tell';
-import { cannotTellFinding } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { CheckName } from '@/lib/core/findings/cannot-tell';
+import { cannotTellFinding } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
 import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
 import { checksThatCannotTell, type Unanswered } from './failed-queries';

@@ -2,8 +2,8 @@ import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessi
 import { poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { watchBacklog } from '@/lib/core/async/progress';
-import { AppError } from '@/lib/core/errors';
-import { hasMajority } from '@/lib/core/majority';
+import { AppError } from '@/lib/core/errors/errors';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { counted, type Text } from '@/lib/core/text';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { isStandalone } from '@/lib/core/topology/roles';

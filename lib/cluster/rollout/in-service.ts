@@ -4,7 +4,7 @@ import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
 import { closeAfter } from '@/lib/core/async/closing';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { holdsData, isStandaloneNode, runsQueries } from '@/lib/core/topology/roles';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { isDataNodeReady } from '@/lib/protocols/dolphindb/nodes';

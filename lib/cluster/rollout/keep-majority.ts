@@ -1,8 +1,8 @@
 import { reachedFrom } from '@/lib/cluster/installations/reached-from';
 import { askSettled } from '@/lib/cluster/installations/sessions/leader';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { isAccepted } from '@/lib/core/consent';
-import { hasMajority } from '@/lib/core/majority';
+import { isAccepted } from '@/lib/core/findings/consent';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { acceptedFor } from '@/lib/runs/accepted';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { contextOf, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { clusterServices } from '@/lib/operations/services/services';
 import { allMembers } from '@/lib/operations/take-over/clusters';
 import { discoverClusters } from '@/lib/operations/take-over/discover';

@@ -27,7 +27,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { adviceFor, diagnose } from '@/lib/core/diagnosis/diagnose';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';

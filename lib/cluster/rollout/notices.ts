@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { inDoubt } from '@/lib/core/cannot-tell-findings';
-import type { Finding, Question } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding, Question } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker, namesOf } from '@/lib/core/topology/nodes';
 import { checksThatCannotTell } from './failed-queries';

@@ -7,7 +7,7 @@ import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Plan } from '@/lib/runs/plan';

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
 import type { Unanswered } from './failed-queries';
 

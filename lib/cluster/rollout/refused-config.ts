@@ -1,6 +1,6 @@
 import type { GroupKey } from '@/lib/cluster/revisions/documents';
 import { entriesIn } from '@/lib/core/config/edit';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { type DdbError, isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { reasonIn } from '@/lib/protocols/dolphindb/server-faults';

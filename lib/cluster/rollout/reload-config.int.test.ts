@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as sessions from '@/lib/cluster/installations/sessions/login-session';
 import * as records from '@/lib/cluster/records/sources';
-import { unclearReply } from '@/lib/core/cannot-tell';
+import { unclearReply } from '@/lib/core/findings/cannot-tell';
 import * as calls from '@/lib/protocols/dolphindb/cluster-config';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { put } from '@/lib/testing/local-cluster';

@@ -5,7 +5,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
-import { cannotTellOf, waivableChecks } from '@/lib/core/cannot-tell';
+import { cannotTellOf, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { loadClusterNodesConfigs, reloadClusterConfig } from '@/lib/protocols/dolphindb/cluster-config';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -5,7 +5,7 @@ import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { type ChunkTally, type Outage, recoveryTasks, tallyChunks } from '@/lib/protocols/dolphindb/chunks';
 import { flaggedChunks } from '@/lib/protocols/dolphindb/flagged-replicas';
 import { heldChunks, loneFlagged, tallyHeld } from '@/lib/protocols/dolphindb/held-replicas';

@@ -1,5 +1,5 @@
 // What a review learns about the replicas before some outages.
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import {
   type ChunkState,
   type ChunkTally,

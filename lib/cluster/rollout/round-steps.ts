@@ -7,7 +7,7 @@ import { requireVersion, runsPackage, versionOf } from '@/lib/cluster/installati
 import { deadlineOf } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isWorker, namesOf } from '@/lib/core/topology/nodes';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { Action, ActionContext } from '@/lib/runs/action';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { unclearReply } from '@/lib/core/cannot-tell';
+import { unclearReply } from '@/lib/core/findings/cannot-tell';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { startNodesAction } from './start-nodes';
 

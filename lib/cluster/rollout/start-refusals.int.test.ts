@@ -13,7 +13,7 @@ import * as processes from '@/lib/cluster/installations/process/processes';
 import * as failures from '@/lib/cluster/installations/process/start-failure';
 import * as controllers from '@/lib/cluster/installations/sessions/controllers';
 import * as sessions from '@/lib/cluster/installations/sessions/open-node';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import * as waivers from '@/lib/runs/waivers';
 import { outcome } from '@/lib/testing/outcome';

@@ -10,7 +10,7 @@ import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessi
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { stopNodes } from '@/lib/protocols/dolphindb/nodes';

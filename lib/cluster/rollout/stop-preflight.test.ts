@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync, realpathSync, writeFileSync } fr
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type LaunchStore, setLaunchStore } from '@/lib/cluster/installations/launch/store';
 import { askingOnce } from '@/lib/core/async/answers';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { PreflightContext } from '@/lib/runs/action';
 import { asInReviews } from '@/lib/testing/kept-answers';

@@ -32,7 +32,7 @@ import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import type { LaunchDecision } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { afresh } from '@/lib/core/async/answers';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import type { PreflightContext } from '@/lib/runs/action';
 import { planSteps } from '@/lib/runs/plan-schema';

@@ -9,7 +9,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ServerProcess } from '@/lib/core/commands/processes';
 import { shell } from '@/lib/core/commands/quote';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { type StopArgs, stopStepType } from './args';
 import { requireMajority } from './keep-majority';

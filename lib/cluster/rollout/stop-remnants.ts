@@ -9,7 +9,7 @@ import { stillRunning, terminate } from '@/lib/cluster/installations/process/ter
 import { hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { afresh } from '@/lib/core/async/answers';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 import type { RoundArgs } from './args';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { launchCommands } from '@/lib/operations/launch-commands/operation';
 import { launchView } from '@/lib/operations/launch-commands/view';
 import { dryRun } from '@/lib/operations/operation';

@@ -6,7 +6,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { databaseLayout, tableLayouts, tabletsBelow } from '@/lib/protocols/dolphindb/database-layout';

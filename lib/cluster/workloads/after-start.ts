@@ -3,7 +3,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { awaitScripts, scriptsOf } from '@/lib/cluster/rollout/await-scripts';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { withScripts, withWorkload } from './compare';
 import { compareItems, lacksRows, merged } from './items';

@@ -4,7 +4,7 @@ import { poll } from '@/lib/cluster/installations/wait';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { awaitGroup, membersUp } from './await-groups';
 import { withInventory } from './compare';

@@ -1,6 +1,6 @@
 // What a review says about the work on the nodes that it stops. Pure.
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { fates } from './fates';
 import type { ListedItem } from './items';

@@ -5,7 +5,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { type NodeScripts, scriptsOf } from '@/lib/cluster/rollout/await-scripts';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';

@@ -2,7 +2,7 @@
 import 'server-only';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, isQuestion } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/findings/finding';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { RuleContext } from '@/lib/runs/rules';
 import { downtimesOf } from './downtimes';

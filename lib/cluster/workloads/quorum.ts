@@ -1,9 +1,9 @@
 // The majorities of the Raft groups of data and compute nodes. Pure.
 
 import { expandForNode } from '@/lib/core/config/expand';
-import type { Finding } from '@/lib/core/finding';
-import { hasMajority } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { hasMajority } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { RaftGroup } from '@/lib/protocols/dolphindb/raft-groups';
 import type { Downtime } from './downtimes';

@@ -8,7 +8,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { withoutExited } from '@/lib/cluster/rollout/exited-nodes';
 import { seenOrAsked } from '@/lib/cluster/rollout/status-snapshot';
 import { closeAfter } from '@/lib/core/async/closing';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { unfinishedJobs } from '@/lib/protocols/dolphindb/activity';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { errorOf, ifSupported, listOf, textOf } from '@/lib/protocols/dolphindb/listing';

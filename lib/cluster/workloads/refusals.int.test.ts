@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import * as failures from '@/lib/cluster/installations/process/start-failure';
 import * as clusters from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import * as accepted from '@/lib/runs/accepted';
 import { combineHooks } from '@/lib/runs/hooks';
 import * as observations from '@/lib/runs/observations';

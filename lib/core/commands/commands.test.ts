@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { dirForFile, dirForTest } from '@/lib/testing/temp-dir';
 import { describeDirectories, parseDirectories } from './directories';
 import { readAsBase64, receiveFile, receiveUpload } from './files';

@@ -1,4 +1,4 @@
-import { errorPattern } from '@/lib/core/system-errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 
 /** Files come and go under a running node, links may loop, and a reader such as `head` may close the pipe. */
 const HARMLESS = `${errorPattern('missing', 'not-directory', 'link-loop', 'broken-pipe')}|loop detected|write error|warning:`;

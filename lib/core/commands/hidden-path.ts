@@ -1,4 +1,4 @@
-import { errorCases } from '@/lib/core/system-errors';
+import { errorCases } from '@/lib/core/errors/system-errors';
 
 /**
  * Returns the condition that a path may exist although `[ -e ]` is false, as below a closed directory or on a failing

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { errorCases, errorPattern } from '@/lib/core/system-errors';
+import { errorCases, errorPattern } from '@/lib/core/errors/system-errors';
 import { quote } from './quote';
 
 /** A log file's path and, to select one specific file, its identity `device.inode`. */

@@ -1,7 +1,7 @@
 // Server and command line only: the GB18030 tables are too large for a browser bundle.
 import { isAscii, isUtf8 } from 'node:buffer';
 import iconv from 'iconv-lite';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { BOM, withoutBom } from './bom';
 
 /** `gb18030` includes GBK and GB2312; `mixed` has both UTF-8 and GB18030 text. ASCII counts as `utf-8`. */

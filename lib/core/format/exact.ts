@@ -1,4 +1,4 @@
-import type { Figure } from '@/lib/core/perf-columns';
+import type { Figure } from '@/lib/core/dolphindb/perf-columns';
 
 /** LONG columns use the smallest 64-bit number for "no data". */
 const noDataBelow = -(2n ** 63n) + 4096n;

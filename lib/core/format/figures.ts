@@ -1,4 +1,4 @@
-import type { Figure } from '@/lib/core/perf-columns';
+import type { Figure } from '@/lib/core/dolphindb/perf-columns';
 import type { Text } from '@/lib/core/text';
 import { divided, exact, grouped } from './exact';
 

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 
 /** Enough for a spec with thousands of nodes, or for all config files of a cluster. */
 const MAX_JSON_BYTES = 4_000_000;

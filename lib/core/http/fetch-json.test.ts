@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { BUILD } from '@/lib/core/build';
+import { BUILD } from '@/lib/core/browser/build';
 import { type FetchError, fetchJson } from './fetch-json';
 
 afterEach(() => vi.unstubAllGlobals());

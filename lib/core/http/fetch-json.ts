@@ -1,5 +1,5 @@
 // How the browser asks Deck. Every page loads this file, so keep it small.
-import { BUILD, BUILD_KEY } from '@/lib/core/build';
+import { BUILD, BUILD_KEY } from '@/lib/core/browser/build';
 import type { Remedy, Text } from '@/lib/core/text';
 
 /** What `fetchJson` throws. Without a response, it has neither property. */

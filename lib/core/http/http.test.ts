@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
-import { findingOf, toAppError } from '@/lib/core/errors';
+import { findingOf, toAppError } from '@/lib/core/errors/errors';
 import { expecting } from '@/lib/core/input/rule';
 import { captureUnexpected, logger } from '@/lib/core/logger';
 import { publicError } from './http';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { ZodError } from 'zod';
-import { AppError, isUnexpected, toAppError } from '@/lib/core/errors';
+import { AppError, isUnexpected, toAppError } from '@/lib/core/errors/errors';
 import { fieldOf } from '@/lib/core/input/field-codes';
 import { inputProblems } from '@/lib/core/input/problems';
 import { withRemedies } from '@/lib/core/remedies/remedies';

@@ -1,4 +1,4 @@
-import { NOTE } from '@/lib/core/fixed-notes';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import { bypassesProxy } from './no-proxy';
 
 export type Variable = 'HTTP_PROXY' | 'HTTPS_PROXY';

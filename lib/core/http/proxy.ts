@@ -1,5 +1,5 @@
 import { Agent, Dispatcher, ProxyAgent } from 'undici';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import { proxyVariable, type Variable, variable } from './proxy-variable';
 
 export { fetch, request } from 'undici';

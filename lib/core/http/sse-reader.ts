@@ -1,5 +1,5 @@
-import { BUILD, BUILD_KEY } from '@/lib/core/build';
-import { noteAvailability } from '@/lib/core/unavailable';
+import { BUILD, BUILD_KEY } from '@/lib/core/browser/build';
+import { noteAvailability } from '@/lib/core/browser/unavailable';
 import { type FetchError, fetchJson } from './fetch-json';
 
 /** Options for reading server-sent events in a browser. */

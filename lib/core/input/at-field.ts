@@ -1,4 +1,4 @@
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 
 /** Runs the check of one field's value, so that a form shows its error at that field. */
 export function atField<T>(field: string, check: () => T): T {

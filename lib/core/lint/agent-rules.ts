@@ -1,6 +1,6 @@
 import { parseSite, type Site, siteOf } from '@/lib/core/config/site';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { aboutNode, locationIn, some } from './finding-parts';
 import { locationOf, type Model, type OwnCfg, type Process } from './model';

@@ -1,6 +1,6 @@
 import { parentsOf } from '@/lib/core/config/data-directories';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { locationIn } from './finding-parts';
 import type { Given, Model, Process } from './model';

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { outermost } from '@/lib/core/config/data-directories';
 import { expanderOf } from '@/lib/core/config/expand';
-import type { Finding, Severity } from '@/lib/core/finding';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { directoriesFor, isMountable, whyUnmountable } from '@/lib/core/topology/mountable';

@@ -1,8 +1,8 @@
 import { entriesOf } from '@/lib/core/config/cfg';
 import { siteOf } from '@/lib/core/config/site';
 import { besideIn, type ConfigFile, filesOfKind } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { aboutNode, inFile, locationIn, shown } from './finding-parts';
 import { flagOf, type Model, type Process } from './model';
 

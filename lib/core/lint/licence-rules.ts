@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/core/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
 import { collect } from './collect';

@@ -1,6 +1,6 @@
 import { classify } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { memoized } from '@/lib/core/memoized';
 import type { Text } from '@/lib/core/text';
 

@@ -1,8 +1,8 @@
 import type { NodeRow } from '@/lib/core/config/nodes-file';
 import { parseSite } from '@/lib/core/config/site';
 import type { ConfigFile } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { addressProblem } from '@/lib/core/topology/address';
 import { isAlias } from '@/lib/core/topology/names';

@@ -1,8 +1,8 @@
 import { isClusterOnly, parameter } from '@/lib/core/config/catalogue';
 import { hasWildcard, matchesAlias } from '@/lib/core/config/expand';
 import { WILL_NOT_START } from '@/lib/core/config/value-check';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { isStandaloneNode } from '@/lib/core/topology/roles';

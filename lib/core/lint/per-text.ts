@@ -1,5 +1,5 @@
 import type { ConfigFile } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 
 /** Checks each file, and reuses the findings for its identical copies, which share their parsed form. */

@@ -1,6 +1,6 @@
 import { WILL_NOT_START } from '@/lib/core/config/value-check';
-import type { Finding, Severity } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { collect } from './collect';

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 
 /** The default remedies of these rules name a cluster's files or pages. */

@@ -1,8 +1,8 @@
 import { hasUndecodable } from '@/lib/core/config/characters';
 import type { SourceLine } from '@/lib/core/config/lines';
 import type { ConfigFile } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { inFile, locationIn } from './finding-parts';
 import { isUtf16 } from './form-rules';

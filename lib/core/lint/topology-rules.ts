@@ -1,8 +1,8 @@
 import { siteOf } from '@/lib/core/config/site';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { majorityOf } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import { majorityOf } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { isLoopback, isPublicIp } from './addresses';

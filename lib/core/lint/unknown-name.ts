@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 
 /**
  * Returns the finding as a warning if it is about a name that Deck does not know. In a running cluster the name may

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { tokenOf } from '@/lib/core/consent';
-import { AppError } from '@/lib/core/errors';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { AppError } from '@/lib/core/errors/errors';
 import { publicError, toResponse } from '@/lib/core/http/http';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { CHANGE_CODES } from '@/lib/core/topology/change-nodes-findings';
 import { defaultRemedies, defaultRemedy, textWithRemedy, withRemedies } from './remedies';
@@ -93,6 +93,6 @@ test('no client component loads the table, directly or through other files', () 
   );
   // The browser gets only references to server actions.
   for (const file of reached) if (!has(file, 'server')) for (const each of importsOf(file)) reached.add(each);
-  expect(reached).toContain('lib/core/make-finding.ts');
+  expect(reached).toContain('lib/core/findings/make-finding.ts');
   expect([...reached].filter((file) => file.startsWith('lib/core/remedies/'))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 // Default remedies by code. They are added where data leaves the server, so stored data and plans never hold them.
 // The table is too large for a page's JavaScript: no client component may import this file.
-import { isUnexpected, messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { isUnexpected, messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { type Locale, type Remedy, targetsOf } from '@/lib/core/text';
 import access from './access.json';
 import backups from './backups.json';

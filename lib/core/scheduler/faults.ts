@@ -1,9 +1,9 @@
 // A job that works through many clusters carries on after an error. This keeps such errors from getting lost.
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { isAppError, isUnexpected } from '@/lib/core/errors';
+import { isAppError, isUnexpected } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
-import { watchUnexpected } from '@/lib/core/unexpected';
+import { watchUnexpected } from '@/lib/core/errors/unexpected';
 
 /** Holds the first fault of a round. */
 export interface Faults {

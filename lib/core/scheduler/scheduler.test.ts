@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { noteFault } from './faults';
 import { type Job, type JobSpec, jobStates, type Outcome, startJob } from './scheduler';
 

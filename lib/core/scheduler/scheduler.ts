@@ -2,7 +2,7 @@
 import 'server-only';
 import { afresh } from '@/lib/core/async/answers';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';

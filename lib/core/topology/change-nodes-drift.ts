@@ -1,6 +1,6 @@
 import { siteOf } from '@/lib/core/config/site';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { type NodeChange, removedNodes } from './change-nodes';
 import type { ClusterSpec } from './spec';
 

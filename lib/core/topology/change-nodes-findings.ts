@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted, type Text } from '@/lib/core/text';
 import { changedSpec, leavingNodes, ledBy, movedNodes, type NodeChange } from './change-nodes';
 import { controllerFindings } from './change-nodes-controllers';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { hosts } from '@/lib/testing/hosts';
 import { goneFindings } from './change-nodes-gone';
 import { defaultHaSpec } from './defaults';

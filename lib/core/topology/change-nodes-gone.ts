@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/core/finding';
-import { hasMajority } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { hasMajority } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { changedSpec, changeMethod, type NodeChange, removedNodes } from './change-nodes';
 import { nodesOn } from './nodes';

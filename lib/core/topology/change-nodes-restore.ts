@@ -2,7 +2,7 @@ import type { ConfigDocument } from '@/lib/core/config/document';
 import { entriesIn } from '@/lib/core/config/edit';
 import { entryChanges } from '@/lib/core/config/merge';
 import { parseNodes } from '@/lib/core/config/nodes-file';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { NewNode, NodeChange } from './change-nodes';
 import { nextHostName } from './change-nodes-defaults';

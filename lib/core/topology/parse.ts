@@ -9,9 +9,9 @@ import {
   referenceCopy,
   standaloneFiles,
 } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { RENDERED } from './check';
 import type { OwnFile } from './common';

@@ -1,7 +1,7 @@
 import { cfgText } from '@/lib/core/config/cfg';
 import { nodesText } from '@/lib/core/config/nodes-file';
 import { siteOf } from '@/lib/core/config/site';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { specProblems } from './check';
 import { installationsOn, isWorker, nodesOf, sites } from './nodes';

@@ -4,8 +4,8 @@ import { type NodeRow, type NodesFile, parseNodes } from '@/lib/core/config/node
 import { isSecret } from '@/lib/core/config/secret-values';
 import { parseOwnSite, type Site } from '@/lib/core/config/site';
 import { type FileKind, readTree } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { addressProblem } from './address';

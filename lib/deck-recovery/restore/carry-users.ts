@@ -1,6 +1,6 @@
 // Keeps users from regaining access that they lost after the backup. No user gains a role here.
-import { NO_ROLE } from '@/lib/core/access';
-import { type RoleName, roles } from '@/lib/core/roles';
+import { NO_ROLE } from '@/lib/core/access/access';
+import { type RoleName, roles } from '@/lib/core/access/roles';
 import { storedNow } from '@/lib/platform/db/offline';
 import { insert, isNewer, type Merge, reencrypted, update } from './merge';
 import { byId, type Row, type Tables, timeOf } from './tables';

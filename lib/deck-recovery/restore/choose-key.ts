@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { findKeptKey } from '@/lib/platform/db/kept-keys';
 import { keyIdOf, markOf, readKey } from '@/lib/platform/secrets/key-file';

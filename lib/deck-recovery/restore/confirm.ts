@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Locale, Text } from '@/lib/core/text';
 import { announce } from '@/lib/platform/announcements/announce';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createChannel } from '@/lib/alerts/channels/channels';
 import { deliverDue } from '@/lib/alerts/delivery/deliver';
 import { dataPath } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';

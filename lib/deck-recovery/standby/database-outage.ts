@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { heldChannels } from '@/lib/alerts/channels/held-channels';
 import { sendAnnouncements } from '@/lib/alerts/delivery/send-alerts';
 import type { Channel } from '@/lib/alerts/transports/send';
-import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { formatTime } from '@/lib/core/format/units';
 import { logger } from '@/lib/core/logger';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';

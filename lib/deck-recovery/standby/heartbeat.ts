@@ -1,6 +1,6 @@
 import 'server-only';
 import { env } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { outbound } from '@/lib/core/http/outbound';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { healthz } from '@/lib/monitoring/status/healthz';

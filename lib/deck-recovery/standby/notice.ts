@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { databaseProblem } from '@/lib/core/errors';
+import { databaseProblem } from '@/lib/core/errors/errors';
 import type { Remedy, Text } from '@/lib/core/text';
 import { deckVersion } from '@/lib/core/version';
 import { standbyMetricsText } from '@/lib/monitoring/status/own-metrics';

@@ -5,7 +5,7 @@ import type { Channel } from '@/lib/alerts/transports/send';
 import { dataPath } from '@/lib/core/env';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
-import { isSystemError } from '@/lib/core/system-errors';
+import { isSystemError } from '@/lib/core/errors/system-errors';
 import type { Text } from '@/lib/core/text';
 
 /** A time during which Deck could not use its own database. */

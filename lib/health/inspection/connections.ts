@@ -1,4 +1,4 @@
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { configFileOf } from '@/lib/core/topology/roles';
 import type { InspectedFinding, NodeName } from './types';
 

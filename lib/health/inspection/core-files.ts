@@ -3,7 +3,7 @@ import type { NodeZone } from '@/lib/cluster/installations/launch/time-zones';
 import { shell } from '@/lib/core/commands/quote';
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { type CoreFile, HANDLED } from './core-scan';
 import { type LimitSource, limitAdvice } from './limit-advice';

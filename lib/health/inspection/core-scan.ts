@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { shell } from '@/lib/core/commands/quote';
-import { errorEnding, errorPattern } from '@/lib/core/system-errors';
+import { errorEnding, errorPattern } from '@/lib/core/errors/system-errors';
 
 const NEW_MINUTES = 7 * 24 * 60;
 const MAX_FILES = 200;

@@ -2,7 +2,7 @@ import 'server-only';
 import { dequal } from 'dequal';
 import { probeNote, saveProbeNote } from '@/lib/cluster/records/probe-notes';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { budgeted, isPausing } from '@/lib/protocols/dolphindb/scan-budget';

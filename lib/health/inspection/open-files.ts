@@ -1,4 +1,4 @@
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { MIN_OPEN_FILES } from '@/lib/inventory/hosts/probe/check-system';
 import type { HostCores } from './core-files';
 import { cappedAdvice, limitAdvice } from './limit-advice';

@@ -1,4 +1,4 @@
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { endOf, wallText } from '@/lib/partitions/extend/keys';
 import type { DatabaseScheme, TimeLevel } from '@/lib/protocols/dolphindb/inspection';

@@ -1,4 +1,4 @@
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';

@@ -1,5 +1,5 @@
 import type { Permissions } from '@/lib/cluster/permissions/commands';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { evaluate, someOf } from './outcome';
 import type { InspectedCheck, InspectedFinding, Outcome, SourceResult } from './types';

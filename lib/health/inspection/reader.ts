@@ -4,7 +4,7 @@ import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import type { Text } from '@/lib/core/text';
 import type { Clean } from '@/lib/monitoring/logs/clean';

@@ -1,6 +1,6 @@
 // What the replica check does not see: why a recovery failed, and replicas that differ at the same version.
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
 import type { AbortedTask, ReplicaStamp } from '@/lib/protocols/dolphindb/inspection';

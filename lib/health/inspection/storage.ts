@@ -1,7 +1,7 @@
 // Checks of how tables are stored: the TSDB index cache, sort keys and partition sizes.
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { IndexCache, SortKeys, Tablet } from '@/lib/protocols/dolphindb/inspection';
 import { evaluate, gapsOf, unsupported, valuesOf } from './outcome';

@@ -2,7 +2,7 @@
 import 'server-only';
 import { halfChanged } from '@/lib/cluster/observe/active-run';
 import { recordedLayout } from '@/lib/cluster/observe/recorded';
-import { credible } from '@/lib/core/clock';
+import { credible } from '@/lib/core/time/clock';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import { activeRuns } from '@/lib/runs/active-runs';

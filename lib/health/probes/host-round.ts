@@ -2,8 +2,8 @@
 import 'server-only';
 import pMap from 'p-map';
 import { hostOf, querying, runCheck } from '@/lib/cluster/installations/remote';
-import { type AppError, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import type { ActionContext } from '@/lib/runs/action';
 

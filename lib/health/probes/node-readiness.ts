@@ -1,5 +1,5 @@
 // Keeps what a round has found about each node, for the cluster's state.
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { type Readiness, sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { digestOf, type Outlook } from '@/lib/safety/next-start/outlook';
 import { blockedFrom } from './peers';

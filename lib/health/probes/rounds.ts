@@ -2,7 +2,7 @@
 import 'server-only';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Access, can } from '@/lib/core/access';
+import { type Access, can } from '@/lib/core/access/access';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { db } from '@/lib/platform/db/client';
 import type { Announcement } from '@/lib/platform/db/generated/client';

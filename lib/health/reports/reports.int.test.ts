@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Preset } from '@/lib/alerts/channels/channel-schemas';
 import { createChannel, deleteChannel } from '@/lib/alerts/channels/channels';
 import { deliverDue } from '@/lib/alerts/delivery/deliver';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import { auditPage } from '@/lib/audit-search/entries';
 import { announce } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { notVisible } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { notVisible } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { tidyZone } from '@/lib/core/format/offset-zone';
 import { zoneProblem } from '@/lib/core/format/typed-zone';
 import type { Text } from '@/lib/core/text';

@@ -1,9 +1,9 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { nudgeDeliveries } from '@/lib/alerts/events';
-import { notVisible } from '@/lib/core/access';
-import { latestCredible } from '@/lib/core/clock';
-import { environmentOf } from '@/lib/core/cluster-environment';
+import { notVisible } from '@/lib/core/access/access';
+import { latestCredible } from '@/lib/core/time/clock';
+import { environmentOf } from '@/lib/core/names/cluster-environment';
 import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { queueReport } from '@/lib/platform/announcements/announce';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

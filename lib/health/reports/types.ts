@@ -1,4 +1,4 @@
-import type { Environment } from '@/lib/core/cluster-environment';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Assessment, HealthEntry, HealthSummary, HealthVerdict } from '../types';
 

@@ -3,17 +3,17 @@
 import { hostsChanged } from '@/lib/alerts/checks/health-only/nodes';
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
 import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
-import { callAndReply } from '@/lib/core/cannot-tell';
+import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { groupBy } from '@/lib/core/group-by';
-import { isAboutPlannedUse } from '@/lib/core/host-codes';
-import { finding } from '@/lib/core/make-finding';
+import { isAboutPlannedUse } from '@/lib/core/errors/host-codes';
+import { finding } from '@/lib/core/findings/make-finding';
 import {
   describeFailedReader,
   failuresIn,
   type ReaderTest,
   readers,
   WEB_WORKER_REMEDY,
-} from '@/lib/core/readers';
+} from '@/lib/core/dolphindb/readers';
 import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { HealthFacts } from '../facts';

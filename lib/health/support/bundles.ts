@@ -6,7 +6,7 @@ import { ZipFile } from 'yazl';
 import { requireAllScripts, seesAllScripts } from '@/lib/cluster/records/query-access';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
-import { AppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { AppError, messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { announce } from '@/lib/platform/db/changes/announce';

@@ -2,7 +2,7 @@ import 'server-only';
 import { type CheckContext, runCheck } from '@/lib/cluster/installations/remote';
 import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { quote } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { HostLogReader } from '@/lib/monitoring/logs/host-reader';
 import { logPath } from '@/lib/monitoring/logs/log-path';

@@ -6,7 +6,7 @@ import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { fileLocations } from '@/lib/cluster/revisions/file-locations';
 import { onHost, readFiles } from '@/lib/cluster/revisions/read-files';
 import { readGroup } from '@/lib/cluster/revisions/read-group';
-import { type AppError, isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { type AppError, isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { gatherFacts } from '@/lib/inventory/hosts/probe/gather';

@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
 import type { Redactor } from '@/lib/monitoring/logs/redactor';

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { AppError } from '@/lib/core/errors';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import type { Trace } from './trace-command';
 import { limits } from './types';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { asRole } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { asRole } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { noteHttpsDefault } from '@/lib/platform/settings/https-default';

@@ -1,6 +1,6 @@
 import 'server-only';
-import type { Access } from '@/lib/core/access';
-import { changeLock } from '@/lib/core/change-lock';
+import type { Access } from '@/lib/core/access/access';
+import { changeLock } from '@/lib/core/access/change-lock';
 import { clusterOf, type Scope } from './scope';
 
 /**

@@ -1,7 +1,7 @@
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
-import { type Access, accessFrom, can, NO_ROLE, roleOn } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, accessFrom, can, NO_ROLE, roleOn } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { savedUser, withGrants } from './saved-user';

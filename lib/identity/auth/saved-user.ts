@@ -1,4 +1,4 @@
-import { type RoleName, roleNames } from '@/lib/core/roles';
+import { type RoleName, roleNames } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 
 export const deckRoles = { ...roleNames, none: { en: 'Selected clusters only', zh: '仅限指定集群' } };

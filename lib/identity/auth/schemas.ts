@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { NO_ROLE } from '@/lib/core/access';
-import { roles } from '@/lib/core/roles';
+import { NO_ROLE } from '@/lib/core/access/access';
+import { roles } from '@/lib/core/access/roles';
 import { Password, UserName } from './password';
 
 /** The role on Deck and all clusters. */

@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Access, highestRole, requireOn, requireOnDeck, roleTooLow } from '@/lib/core/access';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { type Access, highestRole, requireOn, requireOnDeck, roleTooLow } from '@/lib/core/access/access';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import { db } from '@/lib/platform/db/client';
 
 /**

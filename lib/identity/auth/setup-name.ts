@@ -2,7 +2,7 @@ import 'server-only';
 import { isIP } from 'node:net';
 import { headers } from 'next/headers';
 import { env } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 
 /** Another site can point its own name at this machine, but cannot control an IP address or the name that the administrator has set. */
 function isSafe(host: string): boolean {

@@ -1,8 +1,8 @@
 import 'server-only';
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { env } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { isLoopback } from '@/server/loopback.mjs';
 import { needsFirstUser } from './create-user';

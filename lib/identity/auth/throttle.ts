@@ -1,6 +1,6 @@
 import 'server-only';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db, type Tx } from '@/lib/platform/db/client';
 

@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Access, accessFrom, asRole } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, accessFrom, asRole } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { releaseUser } from '@/lib/platform/settings/restore-hold';

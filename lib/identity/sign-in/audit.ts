@@ -1,5 +1,5 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { requestAddress } from '@/lib/identity/auth/session';
 import { type Actor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

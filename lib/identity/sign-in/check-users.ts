@@ -1,6 +1,6 @@
 import 'server-only';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { logger } from '@/lib/core/logger';
 import { type Job, type Round, startJob } from '@/lib/core/scheduler/scheduler';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { NO_ROLE } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { NO_ROLE } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { accessChanged, storeAccess } from '@/lib/identity/auth/grants';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

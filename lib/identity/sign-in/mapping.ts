@@ -1,4 +1,4 @@
-import { type Access, accessFrom } from '@/lib/core/access';
+import { type Access, accessFrom } from '@/lib/core/access/access';
 import { normalDn } from './ldap/dn';
 import type { Mapping, ProviderId } from './schemas';
 

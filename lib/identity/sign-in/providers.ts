@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { PublicError } from '@/lib/core/http/http';
 import { db } from '@/lib/platform/db/client';
 import { secretMark } from '@/lib/platform/secrets/cipher';

@@ -1,5 +1,5 @@
-import { findingOf, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf, isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 
 /** The result of the Test button. */

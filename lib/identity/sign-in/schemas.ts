@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/display-name';
-import { roles } from '@/lib/core/roles';
+import { DisplayName } from '@/lib/core/names/display-name';
+import { roles } from '@/lib/core/access/roles';
 
 export type ProviderId = 'ldap' | 'oidc';
 

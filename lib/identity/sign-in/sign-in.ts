@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { expecting } from '@/lib/core/input/rule';
 import { logger } from '@/lib/core/logger';
 import { authContext } from '@/lib/identity/auth/auth';

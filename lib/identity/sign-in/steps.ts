@@ -1,8 +1,8 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { headers } from 'next/headers';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { Text } from '@/lib/core/text';
 import { auth } from '@/lib/identity/auth/auth';
 import { auditingRefusal } from '@/lib/platform/audit/denied';

@@ -1,7 +1,7 @@
 // The usual set-up mistakes, by what the other side reports.
 
-import { AppError } from '@/lib/core/errors';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { AppError } from '@/lib/core/errors/errors';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import type { Text } from '@/lib/core/text';
 
 /** `when` is matched against the error's code, a space, and the evidence. The first match wins. */

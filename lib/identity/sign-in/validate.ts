@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { serverUrls } from './ldap/connect';

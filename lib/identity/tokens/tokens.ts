@@ -1,9 +1,9 @@
 import 'server-only';
 import { randomBytes } from 'node:crypto';
-import { type Access, can, highestRole, requireOn, roleTooLow, visibleClusters } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
-import { hasRole, type RoleName } from '@/lib/core/roles';
-import { sha256 } from '@/lib/core/sha256';
+import { type Access, can, highestRole, requireOn, roleTooLow, visibleClusters } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { revokeTokens } from '@/lib/identity/auth/revoke-tokens';
 import { endStreamsOfToken } from '@/lib/identity/auth/streams';

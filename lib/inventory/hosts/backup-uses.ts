@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Tx } from '@/lib/platform/db/client';
 
 const SCHEDULE = 'backups:';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Credential, Host } from '@/lib/platform/db/generated/client';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { AppError, toAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { db } from '@/lib/platform/db/client';
 import { connectHost } from '@/lib/protocols/ssh/connect';
 import { forNodes } from './node-address';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/display-name';
+import { DisplayName } from '@/lib/core/names/display-name';
 import { expecting, saying } from '@/lib/core/input/rule';
-import { LOGIN_NAME, PLAIN_USER } from '@/lib/core/user-names';
+import { LOGIN_NAME, PLAIN_USER } from '@/lib/core/names/user-names';
 
 /** The user that Deck switches to. It reaches sudo and runuser unquoted. */
 export const UnixUser = z.string().regex(

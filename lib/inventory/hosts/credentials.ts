@@ -1,8 +1,8 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { differences } from '@/lib/core/differences';
-import { AppError } from '@/lib/core/errors';
+import { differences } from '@/lib/core/changes/differences';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Credential } from '@/lib/platform/db/generated/client';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isIp } from '@/lib/core/lint/addresses';
 import {
   type Endpoint,

@@ -1,7 +1,7 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Duplex } from 'node:stream';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { Host } from '@/lib/platform/db/generated/client';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { openSocket } from '@/lib/protocols/ssh/open-socket';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { type Access, fullAccess } from '@/lib/core/access';
+import { type Access, fullAccess } from '@/lib/core/access/access';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { HostFacts } from './probe/facts-schema';

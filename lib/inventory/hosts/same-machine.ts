@@ -2,7 +2,7 @@
 import 'server-only';
 import { closeAfter } from '@/lib/core/async/closing';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { Host } from '@/lib/platform/db/generated/client';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Credential, Host } from '@/lib/platform/db/generated/client';
 import { hostWithCredential, type LoginCredential, type LoginHost } from '@/lib/platform/db/host-login';
 import { unseal } from '@/lib/platform/secrets/seal';

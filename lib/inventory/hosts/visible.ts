@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Access, can, visibleClusters } from '@/lib/core/access';
+import { type Access, can, visibleClusters } from '@/lib/core/access/access';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import { serversOf } from './claims';

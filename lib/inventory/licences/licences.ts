@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
+import { type Access, fullAccess, visibleClusters } from '@/lib/core/access/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Licence as Stored } from '@/lib/platform/db/generated/client';

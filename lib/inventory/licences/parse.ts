@@ -1,6 +1,6 @@
 import { decodeText } from '@/lib/core/encoding/decode';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { Text } from '@/lib/core/text';
 
 const MAX_BYTES = 64 * 1024;

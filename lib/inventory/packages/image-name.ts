@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isImage } from '@/lib/core/topology/compose';
 import { isVersion, type PackageVariant } from './name';
 

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Remedy, Text } from '@/lib/core/text';
 
 const again: Text = {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { elf, type Item, layout, zipBytes } from '@/lib/testing/packages/zip';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import { inspectPackage } from './inspect';

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { withZip } from './zip-entries';
 

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { compareVersions } from '@/lib/core/lint/version';
 
 export type PackageArch = 'x86_64' | 'aarch64';

@@ -1,5 +1,5 @@
-import { AppError } from '@/lib/core/errors';
-import { licenceDaysLeft } from '@/lib/core/licence-days';
+import { AppError } from '@/lib/core/errors/errors';
+import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import type { Text } from '@/lib/core/text';
 import { parseLicence } from '@/lib/inventory/licences/parse';
 import { withZip } from './zip-entries';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { uploadPackage } from '@/lib/operations/deploy/upload-package';
 import { wireSources } from '@/lib/operations/shared/sources';
 import { db } from '@/lib/platform/db/client';

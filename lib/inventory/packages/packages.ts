@@ -1,9 +1,9 @@
 import 'server-only';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
+import { type Access, fullAccess, visibleClusters } from '@/lib/core/access/access';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -5,7 +5,7 @@ import { mkdir, readdir, rename, rm, statfs } from 'node:fs/promises';
 import { Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { dataPath } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { limited } from '@/lib/core/http/body';
 import { fetchFile, shareFile } from '@/lib/platform/db/shared-files';
 

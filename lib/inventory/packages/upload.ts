@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { parsePackageName } from './name';
 import { acceptUpload } from './packages';

@@ -1,5 +1,5 @@
 import { decodeText, plainBytes } from '@/lib/core/encoding/decode';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Inspected } from './schemas';
 import { loadsIn, tokensOf } from './script-loads';
 

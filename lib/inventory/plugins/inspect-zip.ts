@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { elfArch } from '@/lib/inventory/packages/inspect';
 import { isPackageRefusal } from '@/lib/inventory/packages/inspect-errors';
 import { isLink, withZip, type ZipContents } from '@/lib/inventory/packages/zip-entries';

@@ -1,4 +1,4 @@
-import { isNoResponse } from '@/lib/core/host-failures';
+import { isNoResponse } from '@/lib/core/errors/host-failures';
 import type { HostSighting } from '@/lib/monitoring/probes/sightings';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import type { Answer, HostAccess, HostState } from '@/lib/state/types';

@@ -1,4 +1,4 @@
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsData, holdsMetadata, isLaunched } from '@/lib/core/topology/roles';
 import type { StartProblem } from '@/lib/monitoring/probes/sightings';
 import { liveNode } from '@/lib/monitoring/status/live-state';

@@ -1,5 +1,5 @@
 import type { HostBoot } from '@/lib/cluster/records/probe-notes';
-import { credible } from '@/lib/core/clock';
+import { credible } from '@/lib/core/time/clock';
 import type { ProbeResult } from '@/lib/monitoring/probes/results';
 import type { Sightings } from '@/lib/monitoring/probes/sightings';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';

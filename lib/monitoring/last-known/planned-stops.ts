@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { noteSkipped } from '@/lib/cluster/rollout/note-skipped';
 import { lastSteps, plannedNodes } from '@/lib/cluster/rollout/plan-effects';
-import { credible } from '@/lib/core/clock';
+import { credible } from '@/lib/core/time/clock';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { requireAllScripts, seesAllScripts } from '@/lib/cluster/records/query-access';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { Clean } from './clean';
 import { withoutScripts } from './scripts';
 import type { LogKind } from './types';

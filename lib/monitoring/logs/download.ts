@@ -4,7 +4,7 @@ import { createGzip } from 'node:zlib';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { closeOnError } from '@/lib/core/async/closing';
 import { webStream } from '@/lib/core/http/web-stream';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { admitToLog } from './access';
 import { byteCleaner } from './clean';
 import { openLog } from './open';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 
 /** Returns LOG-ROTATED: the file that was being read is no longer there. */

@@ -12,7 +12,7 @@ import {
   searchLog,
 } from '@/lib/core/commands/logs';
 import { decodeLine } from '@/lib/core/encoding/decode';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { linesOf } from './entries';
 import { denied, missing, readFailed, rotated, searchSlow } from './errors';

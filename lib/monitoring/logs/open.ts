@@ -3,7 +3,7 @@ import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { closeOnError } from '@/lib/core/async/closing';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { targetFor } from '@/lib/inventory/hosts/target';

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, truncateSync, utimesSync, writeFileSync } fr
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { localHost } from '@/lib/testing/local-host';
 import { longLog, MemoryLog } from '@/lib/testing/logs';
 import { dirForFile } from '@/lib/testing/temp-dir';

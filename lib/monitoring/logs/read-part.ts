@@ -1,4 +1,4 @@
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { LogReader } from './reader';
 import type { PageQuery } from './request';

@@ -1,7 +1,7 @@
 // A node keeps its log open, so it writes on to a file that logrotate has renamed, and later deleted.
 import { posix } from 'node:path';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 
 const READ_MS = 15_000;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { expecting } from '@/lib/core/input/rule';
 import { DATE_EXAMPLES, DATE_WORDS } from '@/lib/core/input/typed-date';
 import { readCursors } from './cursors';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { admitToLog } from './access';
 import { logDownload } from './download';
 import { followResponse } from './follow-stream';

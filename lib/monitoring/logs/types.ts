@@ -1,4 +1,4 @@
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { Role } from '@/lib/core/topology/spec';
 

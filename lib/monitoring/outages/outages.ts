@@ -2,7 +2,7 @@ import 'server-only';
 import { preferringRoot } from '@/lib/cluster/installations/remote';
 import { unfinishedUpgradeOf } from '@/lib/cluster/records/open-upgrade';
 import { type ResolvedNode, resolveNodes } from '@/lib/cluster/records/resolve-nodes';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';

@@ -1,4 +1,4 @@
-import { type Environment, environmentWords } from '@/lib/core/cluster-environment';
+import { type Environment, environmentWords } from '@/lib/core/names/cluster-environment';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { CONDITIONS, type Condition } from '@/lib/state/condition';
 

@@ -1,5 +1,5 @@
 // The last results of the probes. Alerts and Health both read them.
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import type { Remedy, Text } from '@/lib/core/text';
 

@@ -1,4 +1,4 @@
-import type { DdbRole, NodeMetric } from '@/lib/core/perf-columns';
+import type { DdbRole, NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { NodeStatus } from './types';
 
 /** The alias under which the cluster's totals are stored. */

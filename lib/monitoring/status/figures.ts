@@ -1,4 +1,4 @@
-import type { NodeMetric } from '@/lib/core/perf-columns';
+import type { NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { Figure, NodeStatus } from './types';
 
 const agentFigures: NodeMetric[] = ['maxConnections', 'maxMemSize', 'workerNum'];

@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import { noisySamples } from '@/lib/testing/noisy-metrics';
 import { decodeBlock, encodeBlock } from './history-codec';
 

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
 import { StatusSettings, saveStatusSettings } from '@/lib/platform/settings/status';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { hostsRejectingSsh } from '@/lib/cluster/records/rejected-logins';
-import type { Access } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access/access';
 import { getHost, listHosts } from '@/lib/inventory/hosts/queries';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { statusHub } from './hub';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { type Access, can, fullAccess } from '@/lib/core/access';
+import { type Access, can, fullAccess } from '@/lib/core/access/access';
 import { type EventWriter, eventStream } from '@/lib/core/http/sse';
 import { singleton } from '@/lib/core/singleton';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';

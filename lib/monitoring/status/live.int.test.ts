@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Change } from '@/lib/core/subjects';
+import type { Change } from '@/lib/core/changes/subjects';
 import { followChanges } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { saveStatusSettings, statusSettings } from '@/lib/platform/settings/status';

@@ -6,7 +6,7 @@ import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
-import { clusterSubjects } from '@/lib/core/subjects';
+import { clusterSubjects } from '@/lib/core/changes/subjects';
 import { announce } from '@/lib/platform/db/changes/announce';
 import { db } from '@/lib/platform/db/client';
 import { loadStatusSettings, statusSettings } from '@/lib/platform/settings/status';

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal/lite';
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Text } from '@/lib/core/text';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import type { NodeSpec } from '@/lib/core/topology/spec';

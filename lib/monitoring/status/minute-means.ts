@@ -1,4 +1,4 @@
-import { emptyObject, metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import { emptyObject, metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { Sample } from './series';
 import { significant } from './significant';
 import type { NodeStatus } from './types';

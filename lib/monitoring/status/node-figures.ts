@@ -1,5 +1,5 @@
 import { dequal } from 'dequal/lite';
-import { emptyObject, metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import { emptyObject, metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { ClusterNode } from '@/lib/protocols/dolphindb/perf';
 import type { NodeHealth, NodeStatus } from './types';
 

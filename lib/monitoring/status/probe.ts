@@ -1,7 +1,7 @@
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { messageAndRemedy, toAppError } from '@/lib/core/errors';
-import { isLookupFailure, unresolvedByDeck } from '@/lib/core/name-lookup';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
+import { isLookupFailure, unresolvedByDeck } from '@/lib/core/errors/name-lookup';
 import { joinTexts } from '@/lib/core/text';
 import { openNodeTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { isRefusedByTarget } from '@/lib/protocols/ssh/route-errors';

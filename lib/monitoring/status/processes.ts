@@ -1,7 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import type { NodeSpec } from '@/lib/core/topology/spec';

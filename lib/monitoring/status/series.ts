@@ -1,4 +1,4 @@
-import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import { metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import { significant } from './significant';
 
 export const streamMetrics = ['queueDepth', 'messageRate', 'failureRate'] as const;

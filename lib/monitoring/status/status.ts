@@ -1,6 +1,6 @@
 import 'server-only';
 import { inventoryChanged } from '@/lib/cluster/records/changes';
-import { type Access, can, fullAccess } from '@/lib/core/access';
+import { type Access, can, fullAccess } from '@/lib/core/access/access';
 import { untilAborted } from '@/lib/core/async/until-aborted';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';
 import { onHub, statusHub } from './hub';

@@ -1,4 +1,4 @@
-import type { DdbRole, Figure, NodeMetric } from '@/lib/core/perf-columns';
+import type { DdbRole, Figure, NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { Text } from '@/lib/core/text';
 import type { Condition } from '@/lib/state/condition';
 import type { Answer } from '@/lib/state/types';

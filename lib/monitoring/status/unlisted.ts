@@ -1,5 +1,5 @@
 // What a controller's table leaves out. That says nothing about those nodes.
-import { type CannotTell, callAndReply, cannotTellSentence } from '@/lib/core/cannot-tell';
+import { type CannotTell, callAndReply, cannotTellSentence } from '@/lib/core/findings/cannot-tell';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import { type ClusterNode, omitsAgents } from '@/lib/protocols/dolphindb/perf';

@@ -1,4 +1,4 @@
-import { type Access, can } from '@/lib/core/access';
+import { type Access, can } from '@/lib/core/access/access';
 import type { AlertCounts } from './hub';
 
 /** Returns the alert counts of the clusters that a user sees. */

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal/lite';
-import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import { metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { ClusterStatus, Figure, NodeStatus } from './types';
 import { type FigureRow, headKeys, nodeKeys, quantise, type StatusDelta, type WireSnapshot } from './wire';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import type { ClusterStatus, Figure, NodeHealth, NodeStatus } from './types';
 import { applyDelta, quantise, readSnapshot } from './wire';
 import { EXACT_NODES, type Sent, WireSender } from './wire-sender';

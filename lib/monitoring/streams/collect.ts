@@ -5,7 +5,7 @@ import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';

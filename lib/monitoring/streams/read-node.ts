@@ -1,5 +1,5 @@
 import 'server-only';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import type { WatchedCluster } from '@/lib/monitoring/status/inventory';

@@ -3,7 +3,7 @@ import type { AlertKind } from '@/lib/alerts/checks/list';
 import { failedJobsOf, sampleFailedJobs } from '@/lib/alerts/observe/failed-jobs';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { type Access, fullAccess } from '@/lib/core/access';
+import { type Access, fullAccess } from '@/lib/core/access/access';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';

@@ -2,7 +2,7 @@ import 'server-only';
 import { setTimeout } from 'node:timers/promises';
 import { missingWork } from '@/lib/cluster/workloads/missing';
 import { describeMissing } from '@/lib/cluster/workloads/words';
-import { type Access, can } from '@/lib/core/access';
+import { type Access, can } from '@/lib/core/access/access';
 import { logger } from '@/lib/core/logger';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { statusHub } from '@/lib/monitoring/status/hub';

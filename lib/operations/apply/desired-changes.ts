@@ -2,7 +2,7 @@ import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import { findingsOf, newErrors, unseenErrors } from '@/lib/cluster/revisions/findings';
 import { parameter } from '@/lib/core/config/catalogue';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { LicenceFacts } from '@/lib/core/lint/facts';
 import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { nextHostName } from '@/lib/core/topology/change-nodes-defaults';

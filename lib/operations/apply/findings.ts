@@ -3,7 +3,7 @@ import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Site } from '@/lib/core/config/site';
 import type { LicenceFacts } from '@/lib/core/lint/facts';
 import { below } from '@/lib/core/lint/version';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import { specDifferences } from '../deploy/file/fields';
 import type { DesiredChanges, Present } from './desired-changes';

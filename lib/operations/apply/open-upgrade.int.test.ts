@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, expect, test, vi } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import { hosts } from '@/lib/testing/hosts';

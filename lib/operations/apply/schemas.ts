@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { Numbered } from '../deploy/file/align';

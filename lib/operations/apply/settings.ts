@@ -3,7 +3,7 @@ import { writtenBy } from '@/lib/core/config/data-directories';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { entriesIn, removeEntry, setEntry } from '@/lib/core/config/edit';
 import { expandForNode } from '@/lib/core/config/expand';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import { type Difference, entryDifferences } from '../deploy/file/fields';

@@ -1,6 +1,6 @@
 // The ports and addresses that a file gives to existing nodes. They change first, in a run of their own.
 import { nextSpec } from '@/lib/cluster/revisions/next-spec';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { changedSpec } from '@/lib/core/topology/change-nodes';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { completedSites, isInPlace, specWithSites } from '@/lib/core/topology/change-sites';

@@ -15,8 +15,8 @@ import { lastApplied, nextNumber, type StoredRevision, storeRevision } from '@/l
 import type { AdoptReview } from '@/lib/cluster/revisions/types';
 import { configView, forgetView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange, CurrentDocument } from '@/lib/core/config/document';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { begin } from '../operation';

@@ -4,7 +4,7 @@ import { fileOf } from '@/lib/cluster/installations/paths';
 import { closeFile, closeIfSecret, hasSecret } from '@/lib/cluster/permissions/secret-files';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { ActionContext } from '@/lib/runs/action';
 
 /** A host that is down must not block a save, so only a file that stays open is an error. */

@@ -2,7 +2,7 @@
 import type { EditedCopy } from '@/lib/cluster/revisions/copies';
 import { type GroupKey, groupLines, groupText } from '@/lib/cluster/revisions/documents';
 import { withEntryChanges } from '@/lib/core/config/merge';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 
 /**

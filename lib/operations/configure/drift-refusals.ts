@@ -1,7 +1,7 @@
 import { nextSpec } from '@/lib/cluster/revisions/next-spec';
 import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
 import { parseNodes } from '@/lib/core/config/nodes-file';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Remedy } from '@/lib/core/text';
 import { otherNodes } from '@/lib/core/topology/change-nodes-restore';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -4,7 +4,7 @@ import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import * as drift from '@/lib/cluster/revisions/drift';
 import * as views from '@/lib/cluster/revisions/view';
 import { addEntry } from '@/lib/core/config/edit';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import { hosts } from '@/lib/testing/hosts';

@@ -1,7 +1,7 @@
 import { documentOf } from '@/lib/cluster/revisions/documents';
 import { entryChanges } from '@/lib/core/config/merge';
 import { shownValue } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 
 const MAX_NAMED = 10;
 

@@ -17,9 +17,9 @@ import { withEntriesOf } from '@/lib/core/config/layout';
 import { hasComments } from '@/lib/core/config/lines';
 import { entryChanges } from '@/lib/core/config/merge';
 import { decodeConfig } from '@/lib/core/encoding/decode';
-import { toAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { toAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { closeBeforeSave, closeSaved } from './close-saved';
 

@@ -5,7 +5,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { OnlineOffer } from '@/lib/cluster/revisions/types';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { type OnlineNode, prepareChange } from './online-value';
 import { onOnlineNode } from './set-online';

@@ -3,7 +3,7 @@ import { configKeyOf } from '@/lib/cluster/revisions/documents';
 import { existingAt, findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { setEntry } from '@/lib/core/config/edit';
-import { asked, type Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/findings/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 /** Returns the errors and memory warnings that saving a value for these nodes would introduce. */

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type Parameter, parameter } from '@/lib/core/config/catalogue';
 import { sameValue, YES } from '@/lib/core/config/same-value';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import {
   type DynamicValue,

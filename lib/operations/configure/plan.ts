@@ -7,7 +7,7 @@ import type { OnlineOffer } from '@/lib/cluster/revisions/types';
 import { type ReloadArgs, reloadConfig } from '@/lib/cluster/rollout/reload-config';
 import { controllersArgs, nodeStep } from '@/lib/cluster/rollout/steps';
 import { shownValue } from '@/lib/core/config/secret-values';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import type * as Args from './args';

@@ -3,7 +3,7 @@ import iconv from 'iconv-lite';
 import { afterEach, expect, test, vi } from 'vitest';
 import { writeConfigText } from '@/lib/cluster/installations/config-text';
 import * as leader from '@/lib/cluster/installations/sessions/controllers';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { atOnce } from '@/lib/testing/at-once';
 import { outcome } from '@/lib/testing/outcome';
 import { ledArgs } from '@/lib/testing/step-args';

@@ -1,8 +1,8 @@
 import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { shell } from '@/lib/core/commands/quote';
 import { entryChanges } from '@/lib/core/config/merge';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { retryTimedOut } from '@/lib/protocols/dolphindb/retry';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type FileArgs, type GroupDocumentArgs, TouchedArgs } from './args';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as texts from '@/lib/cluster/revisions/known-texts';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';
 import { replying } from '@/lib/testing/stubs';

@@ -4,7 +4,7 @@ import { readText } from '@/lib/cluster/installations/on-host';
 import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
 import { copyFolderCommand } from '@/lib/cluster/permissions/secret-files';
 import { quote } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { HostContext } from '@/lib/runs/action';
 import { ReplaceFileArgs } from './args';
 import { editConflict } from './edit-conflict';

@@ -1,7 +1,7 @@
 import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { groupLines } from '@/lib/cluster/revisions/documents';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type GroupDocumentArgs, SaveGroupArgs } from './args';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { Sha256 } from '@/lib/core/input/patterns';
-import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
+import { MAX_STORED_INTEGER } from '@/lib/core/input/stored-integer';
 
 const Id = z.string().min(1).max(100);
 const Key = z.string().min(1).max(300);

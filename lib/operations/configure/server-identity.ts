@@ -1,7 +1,7 @@
 import { configKeyOf } from '@/lib/cluster/revisions/documents';
 import { entriesIn } from '@/lib/core/config/edit';
 import { parseOwnSite, siteOf } from '@/lib/core/config/site';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

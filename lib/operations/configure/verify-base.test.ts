@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { ActionContext } from '@/lib/runs/action';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { verifyBase } from './verify-base';

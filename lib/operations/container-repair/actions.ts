@@ -12,7 +12,7 @@ import { run, runLong } from '@/lib/cluster/installations/on-host';
 import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { runningOf } from '@/lib/cluster/rollout/running';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { proveUnused } from '@/lib/safety/deletion/delete-unused';
 import { type Move, RepairArgs } from './args';

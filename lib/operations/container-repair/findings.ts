@@ -2,8 +2,8 @@
 import { mountOf } from '@/lib/cluster/installations/containers/mounts';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { RepairArgs } from './args';
 import { type Occupied, repairOf } from './moves';
 

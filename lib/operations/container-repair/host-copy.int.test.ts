@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { put } from '@/lib/testing/local-cluster';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';

@@ -2,8 +2,8 @@
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { ContainerInspection, ContainerReport } from '@/lib/safety/next-start/containers/inspect';
 
 export const isSeen = (each: ContainerInspection): each is ContainerReport => !('unreachable' in each);

@@ -1,7 +1,7 @@
 // @needs hosts=1 docker
 
 import { describe, expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { mountablePath } from '@/lib/core/topology/mountable';
 import { healthOf } from '@/lib/health/health';
 import { shownDrift } from '@/lib/operations/shared/mask-secrets';

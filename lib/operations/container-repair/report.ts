@@ -2,7 +2,7 @@
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { announce } from '@/lib/platform/db/changes/announce';

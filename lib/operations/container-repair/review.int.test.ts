@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
 import * as projects from '@/lib/cluster/installations/containers/project';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { outcome } from '@/lib/testing/outcome';
 import { absentNode, replying, scriptedContext } from '@/lib/testing/stubs';
 import { configure } from '../configure/operation';

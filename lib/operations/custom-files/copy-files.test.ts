@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { copyFiles } from './copy-files';

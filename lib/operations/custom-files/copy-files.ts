@@ -7,7 +7,7 @@ import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import { copyTree } from '@/lib/protocols/ssh/copy-tree';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';

@@ -15,7 +15,7 @@ import { beforeEach, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 import { setSources } from '@/lib/cluster/records/sources';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { replacePrograms } from '@/lib/operations/upgrade/actions/replace-programs';
 import { restoreBinaries } from '@/lib/operations/upgrade/actions/restore-binaries';
 import { unpackNew } from '@/lib/operations/upgrade/actions/unpack-new';

@@ -7,7 +7,7 @@ import { briefly, hostAction, linesOf } from '@/lib/cluster/installations/remote
 import { InstalledAt } from '@/lib/cluster/records/node';
 import { flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { type Edits, findEdits } from './find-edits';
 import { INIT_SCRIPT, mergeEdit } from './merge-edit';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { sources } from '@/lib/cluster/records/sources';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { withZip } from '@/lib/inventory/packages/zip-entries';
 

@@ -3,7 +3,7 @@ import { lintContext, lintSpec } from '@/lib/cluster/records/lint-draft';
 import { documentsOfSpec, treeOf } from '@/lib/cluster/revisions/documents';
 import { type SettingMark, settingMarks } from '@/lib/cluster/revisions/setting-marks';
 import { expandForNode, hasWildcard } from '@/lib/core/config/expand';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { advice, adviceAfter } from '@/lib/core/lint/advice';
 import { proposedLayout } from '@/lib/core/lint/propose-layout';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { readOnlyStep, run } from '@/lib/cluster/installations/on-host';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { refusalOf } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import { engineCommand, engineFindings, parseEngine } from '@/lib/inventory/hosts/probe/engine';
 import type { Action, ActionContext } from '@/lib/runs/action';

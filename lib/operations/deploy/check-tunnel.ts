@@ -1,9 +1,9 @@
 import 'server-only';
 import { isConfiguredForHttps } from '@/lib/cluster/records/https';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { toAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { toAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { db } from '@/lib/platform/db/client';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { joiningNodes, readClaims } from '@/lib/cluster/records/read-claims';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { directoryFindings, ofClusters, portFinding, portOwners } from '@/lib/core/topology/claims';
 import type { Tx } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';

@@ -3,7 +3,7 @@ import { hashOf } from '@/lib/cluster/installations/hash';
 import { packagePresent } from '@/lib/cluster/installations/package-on-host';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Action } from '@/lib/runs/action';
 import { downloadPackage } from './download-package';
 

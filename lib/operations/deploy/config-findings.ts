@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { shutdownBugFindings } from '@/lib/core/lint/shutdown-bug';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 

@@ -3,7 +3,7 @@ import { firstAccount } from '@/lib/cluster/records/console-account';
 import { readClaims } from '@/lib/cluster/records/read-claims';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Claims, freeDirectory, onFreePorts } from '@/lib/core/topology/claims';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -5,7 +5,7 @@ import { run } from '@/lib/cluster/installations/on-host';
 import { packagePresent } from '@/lib/cluster/installations/package-on-host';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 
 /** The transfer aborts after a minute without data. */

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { outcome } from '@/lib/testing/outcome';
 import { scriptedContext } from '@/lib/testing/stubs';
 import { checkEngine } from './check-engine';

@@ -5,7 +5,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { draftRules, openToClients, openToCluster } from '@/lib/inventory/hosts/draft-ports';
 import { openPorts } from '@/lib/inventory/hosts/probe/fix-commands';

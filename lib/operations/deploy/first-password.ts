@@ -10,9 +10,9 @@ import {
 } from '@/lib/cluster/records/console-account';
 import { FIRST_ACCOUNT, madePassword, PASSWORD, passwordRules } from '@/lib/cluster/records/password';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

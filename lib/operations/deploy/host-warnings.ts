@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { MIN_OPEN_FILES } from '@/lib/inventory/hosts/probe/check-system';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 import { cappedRemedy } from '@/lib/inventory/hosts/probe/fix-commands';

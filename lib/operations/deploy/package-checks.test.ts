@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { claim } from '@/lib/cluster/installations/claim';
 import { setSources } from '@/lib/cluster/records/sources';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { atOnce } from '@/lib/testing/at-once';
 import { outcome } from '@/lib/testing/outcome';
 import { layout, zipBytes } from '@/lib/testing/packages/zip';

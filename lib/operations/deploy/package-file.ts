@@ -1,8 +1,8 @@
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { sources } from '@/lib/cluster/records/sources';
-import { findingOf, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { findingOf, isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { damageOf } from '@/lib/inventory/packages/intact';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 

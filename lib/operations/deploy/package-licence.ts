@@ -1,7 +1,7 @@
 import 'server-only';
 import { existsSync } from 'node:fs';
-import { isAppError } from '@/lib/core/errors';
-import { licenceDaysLeft } from '@/lib/core/licence-days';
+import { isAppError } from '@/lib/core/errors/errors';
+import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { addLicence, listLicences } from '@/lib/inventory/licences/licences';
 import { licenceInZip, noPackageLicence } from '@/lib/inventory/packages/own-licence';
 import { uploadedFile } from '@/lib/inventory/packages/receive';

@@ -2,7 +2,7 @@ import { readerStages } from '@/lib/cluster/compatibility/readers/action';
 import type { PackageArgs } from '@/lib/cluster/installations/args';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';

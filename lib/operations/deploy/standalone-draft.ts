@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Claims, freeShift, onFreePorts } from '@/lib/core/topology/claims';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { DEFAULT_SITE, standaloneSpec } from '@/lib/core/topology/standalone';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { stepMarks } from './step-marks';
 
 type Known = Parameters<typeof stepMarks>[1];

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { LICENCE_CODES } from '@/lib/core/lint/licence-codes';
 import { draftSteps, type WizardSlug, wizardSteps } from './wizard-steps';
 

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { testClusterAccount } from '@/lib/cluster/installations/sessions/fix-login';
 import { typedPassword } from '@/lib/cluster/records/console-account';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { withDatabase } from '@/lib/testing/runs/with-database';

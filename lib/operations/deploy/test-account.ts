@@ -3,7 +3,7 @@ import { testClusterAccount } from '@/lib/cluster/installations/sessions/fix-log
 import { consoleAccount, hasPublishedPassword } from '@/lib/cluster/records/console-account';
 import { rejectedLogins } from '@/lib/cluster/records/rejected-logins';
 import type { UpdateDraftInput } from '@/lib/cluster/records/schemas';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

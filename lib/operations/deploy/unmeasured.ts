@@ -1,8 +1,8 @@
 // Deck sizes only hosts that it has measured. A draft waits for the others, and is sized once they are.
 import 'server-only';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { about, writeAudit } from '@/lib/platform/audit/write';

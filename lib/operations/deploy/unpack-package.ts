@@ -9,8 +9,8 @@ import { otherPackage, replaceable } from '@/lib/cluster/installations/replace';
 import { VACATED_FILE } from '@/lib/core/commands/contents';
 import { mergeFunction } from '@/lib/core/commands/merge';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 
 /** The files that identify a zip as a DolphinDB package. */

@@ -6,7 +6,7 @@ import { installDirectory } from '@/lib/cluster/records/layout';
 import { readClaims } from '@/lib/cluster/records/read-claims';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { UpdateDraftInput } from '@/lib/cluster/records/schemas';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { atField } from '@/lib/core/input/at-field';
 import { refreshSpecHosts } from '@/lib/core/topology/change-hosts';
 import { asCluster } from '@/lib/core/topology/layouts';

@@ -6,7 +6,7 @@ import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { sources } from '@/lib/cluster/records/sources';
 import { receiveUpload } from '@/lib/core/commands/files';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { temporaryName } from '@/lib/protocols/ssh/files';
 import { pipeHostToHost } from '@/lib/protocols/ssh/host-to-host-copy';
 import type { HostContext } from '@/lib/runs/action';

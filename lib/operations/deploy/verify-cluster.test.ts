@@ -8,7 +8,7 @@ import { awaitLeader } from '@/lib/cluster/rollout/await-leader';
 import * as scripts from '@/lib/cluster/rollout/await-scripts';
 import * as service from '@/lib/cluster/rollout/in-service';
 import { ready } from '@/lib/cluster/rollout/round-steps';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { verifyUpgrade } from '@/lib/operations/upgrade/actions/verify-upgrade';
 import * as calls from '@/lib/protocols/dolphindb/nodes';
 import { atOnce } from '@/lib/testing/at-once';

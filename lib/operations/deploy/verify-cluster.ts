@@ -11,7 +11,7 @@ import {
 import { requireVersion } from '@/lib/cluster/installations/sessions/version';
 import { offline } from '@/lib/cluster/rollout/await-agents';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { loadedLicence } from '@/lib/protocols/dolphindb/licence';

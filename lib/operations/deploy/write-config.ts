@@ -4,7 +4,7 @@ import { readText, succeeds } from '@/lib/cluster/installations/on-host';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { meaningOf } from './attempts/differences';
 

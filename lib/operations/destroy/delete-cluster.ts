@@ -1,8 +1,8 @@
 import 'server-only';
 import { clusterDestroyed, destroyedOf, mayRemove } from '@/lib/cluster/records/destroyed';
 import { deleteProbeNotes } from '@/lib/cluster/records/probe-notes';
-import { changeLock } from '@/lib/core/change-lock';
-import { AppError } from '@/lib/core/errors';
+import { changeLock } from '@/lib/core/access/change-lock';
+import { AppError } from '@/lib/core/errors/errors';
 import { forgetDedicatedUsers } from '@/lib/inventory/hosts/dedicated-user';
 import { requireNodesStopped } from '@/lib/operations/deploy/attempts/public-password';
 import { optionsKey } from '@/lib/operations/deploy/options/store';

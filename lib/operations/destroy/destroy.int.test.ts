@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { killEverything } from '@/e2e/support/hosts';
 import { Evaluator } from '@/lib/alerts/evaluator';
 import { getCluster } from '@/lib/cluster/records/queries';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { deploy } from '@/lib/cli/client/deploy/main';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { wireSources } from '@/lib/operations/shared/sources';

@@ -7,7 +7,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { filesIn, holdsChunks } from '@/lib/cluster/storage/directories';
 import type { Site } from '@/lib/cluster/storage/own-names';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
 import { searchContinues } from '@/lib/safety/deletion/delete-unused';

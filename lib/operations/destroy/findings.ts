@@ -1,8 +1,8 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { CannotTell } from '@/lib/core/cannot-tell';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { howToDisable } from '@/lib/operations/scaling/removed-nodes';
 

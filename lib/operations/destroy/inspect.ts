@@ -6,8 +6,8 @@ import { inspectionContext } from '@/lib/cluster/installations/launch/inspection
 import type { Destroyed } from '@/lib/cluster/records/destroyed';
 import { isContainerized } from '@/lib/cluster/records/layout';
 import { shell } from '@/lib/core/commands/quote';
-import { findingOf, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf, isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';

@@ -11,7 +11,7 @@ import {
   rowsOf,
   storeInstallations,
 } from '@/lib/cluster/records/resolve-cluster';
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -8,7 +8,7 @@ import { writeMarker } from '@/lib/cluster/installations/marker';
 import { nodesIn, storedOf } from '@/lib/cluster/records/layout';
 import { installedAt } from '@/lib/cluster/records/node';
 import * as files from '@/lib/cluster/revisions/read-files';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';

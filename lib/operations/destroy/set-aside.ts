@@ -10,7 +10,7 @@ import { Site } from '@/lib/cluster/storage/own-names';
 import { VACATED_FILE } from '@/lib/core/commands/contents';
 import { mergeFunction } from '@/lib/core/commands/merge';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { notWritable, stillRuns } from './findings';
 import { asideIn, records, script } from './on-host';

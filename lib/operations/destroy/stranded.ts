@@ -1,6 +1,6 @@
 import 'server-only';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { HostContext } from '@/lib/runs/action';
 import { stillAside } from './findings';
 import { asideIn, records } from './on-host';

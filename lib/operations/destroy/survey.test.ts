@@ -1,7 +1,7 @@
 import { mkdirSync, realpathSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { localContext } from '@/lib/testing/local-host';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { dirForTest } from '@/lib/testing/temp-dir';

@@ -10,7 +10,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type OwnNames, ownNames, type Site, USUAL_PROGRAMS } from '@/lib/cluster/storage/own-names';
 import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';

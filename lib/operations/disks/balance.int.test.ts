@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import * as leaders from '@/lib/cluster/installations/sessions/leader';
 import * as accounts from '@/lib/cluster/records/console-account';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';

@@ -6,7 +6,7 @@ import { configKeyOf } from '@/lib/cluster/revisions/documents';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { setEntry } from '@/lib/core/config/edit';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { configure, type Facts } from '@/lib/operations/configure/operation';
 import type { Case } from '@/lib/operations/operation';

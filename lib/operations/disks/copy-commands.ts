@@ -2,7 +2,7 @@
 
 import type { Piece } from '@/lib/cluster/storage/move';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
-import { errorNumbers } from '@/lib/core/system-errors';
+import { errorNumbers } from '@/lib/core/errors/system-errors';
 import { CHOOSE, FUNCTIONS, listBoth, listOriginal, READ_PAIR } from './copy-record';
 import { entries, MOUNTS_IN_DIR, script } from './script';
 

@@ -1,7 +1,7 @@
 // Brings Deck's copy of a directory up to date, in passes (docs/adr/067-live-copy.md).
 import { linesOf, longRunning } from '@/lib/cluster/installations/remote';
 import type { Move, Piece } from '@/lib/cluster/storage/move';
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import type { HostContext } from '@/lib/runs/action';
 import { type Pass, passCommand } from './copy-commands';

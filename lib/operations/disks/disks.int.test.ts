@@ -6,7 +6,7 @@ import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { recordedState } from '@/lib/cluster/observe/recorded';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
 import { closeAll } from '@/lib/core/async/shutdown';
-import { forbids, isHazard } from '@/lib/core/finding';
+import { forbids, isHazard } from '@/lib/core/findings/finding';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { onStatusChange, statusOf } from '@/lib/monitoring/status/status';
 import { configure } from '@/lib/operations/configure/operation';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { asideOf, stagingOf } from '@/lib/cluster/storage/move';
-import { tokenOf } from '@/lib/core/consent';
+import { tokenOf } from '@/lib/core/findings/consent';
 import { atOnce } from '@/lib/testing/at-once';
 import { put } from '@/lib/testing/local-cluster';
 import { outcome } from '@/lib/testing/outcome';

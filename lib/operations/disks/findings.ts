@@ -1,9 +1,9 @@
 // The messages of the operations on disks.
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { LATER } from './script';

@@ -6,7 +6,7 @@ import { longRunning, runCheck } from '@/lib/cluster/installations/remote';
 import { type Move, type Piece, stagingOf } from '@/lib/cluster/storage/move';
 import { parseSpace, statSpace } from '@/lib/core/commands/disk-space';
 import { quote, shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { HostContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
 import * as commands from './commands';

@@ -5,7 +5,7 @@ import type { OperateFacts } from '@/lib/cluster/rollout/operate-facts';
 import { agentFor } from '@/lib/cluster/rollout/steps';
 import { stopProcessPreflight } from '@/lib/cluster/rollout/stop-preflight';
 import { stopStages } from '@/lib/cluster/rollout/stop-stages';
-import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
+import { type Finding, forbids, isQuestion } from '@/lib/core/findings/finding';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { Plan } from '@/lib/runs/plan';
 import { agentStays } from './findings';

@@ -1,8 +1,8 @@
 // The messages about a destination's mount.
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 export const unmounted = (node: NodeArgs, path: string, before: string, now: string): Finding =>
   finding.error('DISK-UNMOUNTED', {

@@ -10,7 +10,7 @@ import { isVolume } from '@/lib/cluster/storage/directories';
 import { OnNode, type Piece } from '@/lib/cluster/storage/move';
 import { MOVABLE, type Movable } from '@/lib/cluster/storage/named-directories';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { restartVerbOf } from '../configure/restart';
 import { gatherOperateFacts } from '../start-stop/facts';

@@ -4,7 +4,7 @@ import { roundStages, settleStage } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Move } from '@/lib/cluster/storage/move';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { configure } from '@/lib/operations/configure/operation';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { placeFindings } from './places';
 

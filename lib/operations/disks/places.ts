@@ -7,7 +7,7 @@ import { METADATA, type Piece, STORAGE } from '@/lib/cluster/storage/move';
 import { isTemporary, nearestExisting } from '@/lib/core/commands/directories';
 import { unmountedAbove } from '@/lib/core/commands/mount-table';
 import { quote, shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { isSystemPath } from '@/lib/operations/metadata-backup/follow-links';
 import type { HostContext } from '@/lib/runs/action';
 import * as say from './findings';

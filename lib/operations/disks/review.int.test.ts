@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as accounts from '@/lib/cluster/records/console-account';
 import { asideOf } from '@/lib/cluster/storage/move';
 import * as open from '@/lib/cluster/storage/open-moves';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as restarts from '@/lib/operations/configure/restart';
 import * as starts from '@/lib/safety/next-start/next-start';

@@ -3,7 +3,7 @@
 import { asideOf, type Piece, stagingOf } from '@/lib/cluster/storage/move';
 import { FILE_SYSTEM_ENTRIES } from '@/lib/core/commands/contents';
 import { quoteAll, shell } from '@/lib/core/commands/quote';
-import { errorEnding } from '@/lib/core/system-errors';
+import { errorEnding } from '@/lib/core/errors/system-errors';
 
 /** The directory inside Deck's copy that holds the record of what has been verified. */
 export const RECORD = '.deck-record';

@@ -12,8 +12,8 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { unknownNodesRefusal } from '@/lib/cluster/rollout/refusals';
 import { directoriesOf } from '@/lib/cluster/storage/directories';
 import { asNamed, namedDirectories } from '@/lib/cluster/storage/named-directories';
-import { findingOf, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf, isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { serverOf } from '@/lib/core/topology/claims';
 import { dataOf } from '@/lib/inventory/hosts/claims';
 import { backupDirectoriesOf } from '@/lib/operations/shared/backup-directories';

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { asideOf } from '@/lib/cluster/storage/move';
 import { openMoves as openDirectoryMoves } from '@/lib/cluster/storage/open-moves';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { deleteAside } from '@/lib/operations/destroy/finalize';
 import { deleteMoved, finalizeMoves, openMoves } from '@/lib/operations/scaling/finalize';

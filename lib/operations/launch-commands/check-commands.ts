@@ -2,8 +2,8 @@ import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 const KILLS = /\b(p?kill|killall)\s+(.*\s)?-(9|(SIG)?KILL|s\s*(9|(SIG)?KILL))\b/i;
 /** DolphinDB's stopAllNode.sh and these signal every DolphinDB process of the user. */

@@ -6,7 +6,7 @@ import type { InstalledAt } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { publicError } from '@/lib/core/http/http';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { parseLicence } from '@/lib/inventory/licences/parse';

@@ -3,7 +3,7 @@ import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
 import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { licenceBytes } from '@/lib/cluster/records/licence-bytes';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { sameTerms } from '@/lib/inventory/licences/terms';
 import { type LoadedLicence, licenceInFile } from '@/lib/protocols/dolphindb/licence';

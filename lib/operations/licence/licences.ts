@@ -1,7 +1,7 @@
 import pMap from 'p-map';
 import { asGuest } from '@/lib/cluster/installations/sessions/with-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { type LicenceTerms, sameTerms } from '@/lib/inventory/licences/terms';
 import { type LoadedLicence, loadedLicence } from '@/lib/protocols/dolphindb/licence';

@@ -1,6 +1,6 @@
 // Only a run finds out that a node cannot load a licence online. The next replacement then restarts it.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type LicenceTerms, sameTerms } from '@/lib/inventory/licences/terms';
 import { db } from '@/lib/platform/db/client';
 import { observation, saveObservation } from '@/lib/runs/observations';

@@ -1,5 +1,5 @@
-import { asked, type Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { asked, type Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { nodesThere } from '@/lib/safety/skipped-hosts/findings';
 import { hostsToSkip, type SkippedHost, withNodes } from '@/lib/safety/skipped-hosts/skip';
 import type { ClusterState } from '@/lib/state/types';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import * as sessions from '@/lib/cluster/installations/sessions/with-session';
 import * as records from '@/lib/cluster/records/sources';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { caseOf } from '@/lib/testing/case';
 import { withHostsAway } from '@/lib/testing/operations/host-faults';
 import { knownCluster } from '@/lib/testing/operations/known';

@@ -2,7 +2,7 @@ import { takesLogins } from '@/lib/cluster/installations/sessions/login-session'
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { sameLicence } from '@/lib/inventory/licences/terms';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { type LoadedLicence, loadedLicence, updateLicence } from '@/lib/protocols/dolphindb/licence';

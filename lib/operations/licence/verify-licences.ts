@@ -3,7 +3,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { VerifyLicenceArgs } from './args';

@@ -7,9 +7,9 @@ import { lastReplicaRefusal, majorityRefusal } from '@/lib/cluster/rollout/refus
 import { gate } from '@/lib/cluster/rollout/round-steps';
 import { checkStage } from '@/lib/cluster/rollout/steps';
 import { heldStopStages } from '@/lib/cluster/rollout/stop-stages';
-import type { Finding } from '@/lib/core/finding';
-import { hasMajority } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { hasMajority } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage } from '@/lib/runs/plan';
 import { to } from '@/lib/runs/result';

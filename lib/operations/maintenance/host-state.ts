@@ -1,7 +1,7 @@
 // A host's maintenance in each of its clusters.
 import 'server-only';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
-import { type Access, can, notVisible } from '@/lib/core/access';
+import { type Access, can, notVisible } from '@/lib/core/access/access';
 import { visibleHosts } from '@/lib/inventory/hosts/visible';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';

@@ -13,8 +13,8 @@ import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { releaseCommand } from '@/lib/cluster/rollout/hold';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 import { isUsedInDeck, otherServers } from '@/lib/safety/shared-files/neighbours';
 

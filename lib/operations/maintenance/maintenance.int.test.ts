@@ -14,7 +14,7 @@ import { reviewHostMaintenance, startHostMaintenance } from '@/lib/change-contro
 import { examineIntent } from '@/lib/change-control/intent';
 import { saveRules } from '@/lib/change-control/save-rules';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { maintenance } from '@/lib/cli/client/maintenance';
 import { healthOf } from '@/lib/health/health';

@@ -7,8 +7,8 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { blockerError } from '@/lib/cluster/rollout/refusals';
 import { quote } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
-import { errorCases } from '@/lib/core/system-errors';
+import { isAppError } from '@/lib/core/errors/errors';
+import { errorCases } from '@/lib/core/errors/system-errors';
 import { inMaintenanceRefusal } from '@/lib/state/refusals/messages';
 
 const LOST = ['SSH-UNREACHABLE', 'SSH-HOST-KEY-CHANGED'];

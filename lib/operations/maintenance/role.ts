@@ -1,8 +1,8 @@
 // A maintenance concerns a whole host, so one cluster's operator cannot begin or end it alone.
 import 'server-only';
 import { hostsInMaintenance, keepsDown } from '@/lib/cluster/records/maintenance';
-import { type Access, can } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, can } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';

@@ -3,7 +3,7 @@ import { parseEntries } from '@/lib/cluster/backup-files/commands';
 import { newDataSince } from '@/lib/cluster/backup-files/data-state';
 import { type BackupEntry, differences, parseManifest } from '@/lib/cluster/backup-files/manifest';
 import type { BackupLocation } from '@/lib/cluster/backup-files/types';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { BackupSettings } from './schemas';
 import { verdictOf } from './verdict';
 

@@ -2,7 +2,7 @@ import { utimesSync } from 'node:fs';
 import { beforeEach, expect, test } from 'vitest';
 import { entriesNow } from '@/lib/cluster/backup-files/files';
 import { type BackupItem, META_FILES } from '@/lib/cluster/backup-files/manifest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { put } from '@/lib/testing/local-cluster';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';

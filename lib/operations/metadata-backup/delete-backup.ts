@@ -5,7 +5,7 @@ import { run, runLong } from '@/lib/cluster/installations/on-host';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Action } from '@/lib/runs/action';
 import { backupStore } from './backup-store';
 

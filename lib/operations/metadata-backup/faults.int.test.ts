@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as files from '@/lib/cluster/backup-files/files';
 import * as links from '@/lib/cluster/backup-files/list-links';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { db } from '@/lib/platform/db/client';
 import { put } from '@/lib/testing/local-cluster';
 import { localContext } from '@/lib/testing/local-host';

@@ -5,7 +5,7 @@ import { noteLost } from '@/lib/cluster/records/lost-hosts';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { recordedState } from '@/lib/cluster/observe/recorded';
 import { registerReaders } from '@/lib/cluster/observe/unfinished';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';
 import { db } from '@/lib/platform/db/client';

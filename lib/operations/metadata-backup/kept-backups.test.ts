@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Verification } from '@/lib/cluster/backup-files/types';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';
 import { dirForTest } from '@/lib/testing/temp-dir';

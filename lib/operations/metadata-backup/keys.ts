@@ -2,8 +2,8 @@ import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { CHECK_MS, linesOf } from '@/lib/cluster/installations/remote';
 import { absentTest, isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 import { KEY_FILES } from './items';
 

@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import type { BackupKind } from '@/lib/cluster/backup-files/kinds';
 import type { BackupManifest, ManifestItem } from '@/lib/cluster/backup-files/manifest';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 
 /** Returns the links, as `link -> target`, whose targets a part from an earlier release does not hold. */

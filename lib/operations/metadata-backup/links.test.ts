@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TakeBackupArgs } from '@/lib/cluster/backup-files/args';
 import { copyOf, wrongCopies } from '@/lib/cluster/backup-files/files';
 import type { BackupItem, BackupManifest } from '@/lib/cluster/backup-files/manifest';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { PreflightContext } from '@/lib/runs/action';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';

@@ -12,7 +12,7 @@ import {
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { nameDirectory, tableData } from './missing-metadata';
 import { hasTableFiles, look, newerThan, type Seen, search } from './search-host';

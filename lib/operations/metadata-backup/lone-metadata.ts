@@ -1,6 +1,6 @@
 import 'server-only';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { NETWORK_FILE_SYSTEM } from '@/lib/inventory/hosts/probe/check-storage';

@@ -1,7 +1,7 @@
 import { kindWords } from '@/lib/cluster/backup-files/kinds';
 import type { Remote } from '@/lib/cluster/backup-files/list-links';
 import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Remedy } from '@/lib/core/text';
 import { look } from './search-host';
 

@@ -18,7 +18,7 @@ import { dataRecords } from '@/lib/cluster/records/node-data';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { lastApplied } from '@/lib/cluster/revisions/store';
 import { configView } from '@/lib/cluster/revisions/view';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { holdsData } from '@/lib/core/topology/roles';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { versionName } from '@/lib/inventory/packages/name';

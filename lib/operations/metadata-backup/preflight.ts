@@ -3,9 +3,9 @@ import type { RestoreBackupArgs, TakeBackupArgs } from '@/lib/cluster/backup-fil
 import { cannotCopy, cannotRead } from '@/lib/cluster/backup-files/errors';
 import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Needs, PreflightContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
 import { followLinks } from './follow-links';

@@ -10,7 +10,7 @@ import { type BackupManifest, bytesOf } from '@/lib/cluster/backup-files/manifes
 import type { BackupLocation } from '@/lib/cluster/backup-files/types';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { counted } from '@/lib/core/text';
 import type { Action } from '@/lib/runs/action';
 import { backupStore } from './backup-store';

@@ -26,7 +26,7 @@ import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError, findingOf } from '@/lib/core/errors';
+import { AppError, findingOf } from '@/lib/core/errors/errors';
 import type { HostContext, Put } from '@/lib/runs/action';
 import { limitRestore } from './package-files';
 import { packageOnly, restoreNeeds } from './preflight';

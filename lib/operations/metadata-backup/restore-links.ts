@@ -8,9 +8,9 @@ import { bytesOf, type ManifestItem } from '@/lib/cluster/backup-files/manifest'
 import { isOwned } from '@/lib/cluster/backup-files/owned';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
 

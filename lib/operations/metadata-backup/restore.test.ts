@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { restore } from './restore';

@@ -8,8 +8,8 @@ import {
   settingIn,
 } from '@/lib/cluster/backup-files/lasting-work';
 import type { Workload } from '@/lib/cluster/workloads/types';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { hasArrived, type Since } from '@/lib/protocols/dolphindb/releases';
 
 const savedOffsets = ({ streaming }: Workload): string[] =>

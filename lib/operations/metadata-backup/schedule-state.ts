@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ScheduleState } from '@/lib/cluster/backup-files/types';
 import { skippedNoHost } from '@/lib/cluster/rollout/note-skipped';
-import { isFuture, latestCredible } from '@/lib/core/clock';
+import { isFuture, latestCredible } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError } from '@/lib/runs/view';

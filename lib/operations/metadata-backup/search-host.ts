@@ -8,7 +8,7 @@ import { type Settings, volumesOf } from '@/lib/cluster/backup-files/server-item
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { REAL_PATH } from '@/lib/core/commands/directories';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
-import { errorEnding } from '@/lib/core/system-errors';
+import { errorEnding } from '@/lib/core/errors/system-errors';
 
 export interface Seen<P extends Part> {
   part: P;

@@ -1,6 +1,6 @@
 import 'server-only';
 import { destroyedOf } from '@/lib/cluster/records/destroyed';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type SettingKey, writeSetting } from '@/lib/platform/db/write-setting';

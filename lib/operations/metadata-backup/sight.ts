@@ -6,7 +6,7 @@ import { mountPoint } from '@/lib/core/commands/disk-space';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { unmountedAbove } from '@/lib/core/commands/mount-table';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { endsWithError } from '@/lib/core/system-errors';
+import { endsWithError } from '@/lib/core/errors/system-errors';
 
 type At = Pick<StoredFiles, 'dir' | 'path' | 'disk'>;
 type Expected = Pick<BackupLocation, 'files' | 'sizeBytes' | 'manifestSha256'>;

@@ -11,7 +11,7 @@ import { isOwned } from '@/lib/cluster/backup-files/owned';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import type { ClusterContext, ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { installedAt } from '@/lib/cluster/records/node';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';

@@ -1,7 +1,7 @@
 // Why a cluster's scheduled metadata backup could not start. There is no run to hold that, so a setting does.
 import 'server-only';
 import { z } from 'zod';
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type SettingKey, writeSetting } from '@/lib/platform/db/write-setting';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { BackupView } from '@/lib/cluster/backup-files/types';
-import { isFuture } from '@/lib/core/clock';
-import { newestPerPeriod } from '@/lib/core/periods';
+import { isFuture } from '@/lib/core/time/clock';
+import { newestPerPeriod } from '@/lib/core/time/periods';
 import { clockHold, differingHostTime } from '@/lib/inventory/hosts/clocks';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import { isPartial, storedOf, troubleOf, verdictOf } from './verdict';

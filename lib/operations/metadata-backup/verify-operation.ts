@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import type { BackupLocationArgs } from '@/lib/cluster/backup-files/args';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
 import { harmless } from '@/lib/operations/review/words';

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { clusterPlugins } from '@/lib/cluster/plugins/inventory';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
 import { review } from '@/lib/operations/operation';

@@ -3,7 +3,7 @@ import { ownMarkerIn, runLong, succeeds, tryLong } from '@/lib/cluster/installat
 import { hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
 import { flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { pluginZip, scriptContent } from '@/lib/inventory/plugins/store';
 import { requireStillStaged } from '@/lib/operations/shared/still-staged';
 import { db } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@ import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { FilesArgs, UploadToInstall } from './args';
 
 type Change = Pick<FilesArgs, 'dir' | 'changeId'>;

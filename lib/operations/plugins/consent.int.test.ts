@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { loadsIn } from '@/lib/inventory/plugins/script-loads';
 import { pluginNode } from '@/lib/testing/plugins';
 import { scriptFindings } from './findings';

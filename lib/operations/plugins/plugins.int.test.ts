@@ -4,7 +4,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { clusterPlugins } from '@/lib/cluster/plugins/inventory';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { packagePath } from '@/lib/inventory/packages/receive';
 import { addPluginFile } from '@/lib/inventory/plugins/store';
 import { dryRun, review } from '@/lib/operations/operation';

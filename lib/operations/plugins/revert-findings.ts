@@ -1,7 +1,7 @@
 import { loadsAtStart, statesOf } from '@/lib/cluster/plugins/states';
 import { type NodePlugins, SCRIPTS } from '@/lib/cluster/plugins/view';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { fitsServer } from '@/lib/inventory/plugins/description';
 import type { PluginLoad } from '@/lib/inventory/plugins/schemas';
 import { scriptFindings, takesEffect, unreadableFindings, withLines } from './findings';

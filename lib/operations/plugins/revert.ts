@@ -6,7 +6,7 @@ import { probePaths, READING, readDescriptions, readLoads } from '@/lib/cluster/
 import type { NodePlugins, PastInstall } from '@/lib/cluster/plugins/view';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { stepsOf } from '@/lib/runs/find-steps';

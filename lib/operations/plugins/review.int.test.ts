@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
 import { SCRIPTS } from '@/lib/cluster/plugins/view';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { outcome } from '@/lib/testing/outcome';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';

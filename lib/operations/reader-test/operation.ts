@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { readerStages, testReaders } from '@/lib/cluster/compatibility/readers/action';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { to } from '@/lib/runs/result';
 import type { Operation } from '../operation';
 import { storageOf } from '../replicas/health/snapshot';

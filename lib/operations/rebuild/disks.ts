@@ -3,8 +3,8 @@
 import { type CheckContext, linesOf, runCheck } from '@/lib/cluster/installations/remote';
 import { unmountedAbove } from '@/lib/core/commands/mount-table';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 /** Blocks the use of paths that belong on a disk of /etc/fstab which is not mounted. */
 export async function unmountedFindings(ctx: CheckContext, paths: string[]): Promise<Finding[]> {

@@ -3,7 +3,7 @@ import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { statusAfterElection } from '@/lib/cluster/rollout/status-snapshot';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { hasColdVolumes } from '@/lib/core/topology/replicas';
 import { withoutNodes } from '@/lib/operations/scaling/cold-chunks';
 import { ASK_MS } from '@/lib/operations/scaling/findings';

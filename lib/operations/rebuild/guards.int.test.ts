@@ -6,7 +6,7 @@ import * as records from '@/lib/cluster/installations/launch/records';
 import * as routes from '@/lib/cluster/installations/launch/start-route';
 import * as versions from '@/lib/cluster/installations/sessions/version';
 import * as reported from '@/lib/cluster/records/reported-versions';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as checks from '@/lib/inventory/hosts/check-hosts';
 import { caseOf } from '@/lib/testing/case';

@@ -4,7 +4,7 @@ import { onNode } from '@/lib/cluster/installations/sessions/old-tables';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import { onDataNodes, onStorageLeader, Storage } from '@/lib/operations/replicas/health/snapshot';
 import {

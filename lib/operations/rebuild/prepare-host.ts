@@ -6,7 +6,7 @@ import { run } from '@/lib/cluster/installations/on-host';
 import { hostAction, hostOf, longRunning } from '@/lib/cluster/installations/remote';
 import { userAndGroup } from '@/lib/core/commands/owner';
 import { shell } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import { checkHost } from '@/lib/inventory/hosts/check-hosts';
 import { addUserCommands } from '@/lib/operations/deploy/options/actions';
 import { giveCommand } from '@/lib/operations/deploy/options/directories';

@@ -6,7 +6,7 @@ import { askLeader } from '@/lib/cluster/installations/sessions/leader';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setSources, sources } from '@/lib/cluster/records/sources';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { healthOf } from '@/lib/health/health';
 import { runProbe } from '@/lib/health/probes/rounds';

@@ -10,7 +10,7 @@ import { configView } from '@/lib/cluster/revisions/view';
 import { holderOf } from '@/lib/cluster/storage/links';
 import { closeAfter } from '@/lib/core/async/closing';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, findingOf, isAppError } from '@/lib/core/errors';
+import { AppError, findingOf, isAppError } from '@/lib/core/errors/errors';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { targetFor } from '@/lib/inventory/hosts/target';

@@ -1,9 +1,9 @@
 // What stands in the way of reinstalling a host, and what Deck cannot put back. Pure.
 import { occupied } from '@/lib/cluster/installations/claim';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { surveyFindings } from '@/lib/operations/custom-files/findings';
 import type { Reinstall } from './types';

@@ -11,7 +11,7 @@ import { configKeyOf } from '@/lib/cluster/revisions/documents';
 import { directoriesOf, filesIn, isVolume } from '@/lib/cluster/storage/directories';
 import { shell } from '@/lib/core/commands/quote';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { configFileOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
 import { errorsAbout, type Listing, listingCommand, parseListing } from '@/lib/safety/next-start/listing';

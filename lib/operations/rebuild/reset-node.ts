@@ -4,7 +4,7 @@ import { run } from '@/lib/cluster/installations/on-host';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { NOT_OWN } from '@/lib/operations/scaling/transfer-directories';
 import { unmountedFindings } from './disks';
 import { listed } from './remains';

@@ -8,7 +8,7 @@ import { ownMarkerIn, runLong } from '@/lib/cluster/installations/on-host';
 import { fileOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { unzip } from '@/lib/operations/deploy/unpack-package';
 import { writeConfig } from '@/lib/operations/deploy/write-config';
 import { placePluginFiles, stagePluginFiles } from '@/lib/operations/plugins/actions';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import * as views from '@/lib/cluster/revisions/view';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import * as surveys from '@/lib/operations/deploy/options/survey';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';

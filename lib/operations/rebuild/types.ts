@@ -1,7 +1,7 @@
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { MoveLink } from '@/lib/cluster/storage/links';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import type { Survey } from '@/lib/operations/custom-files/survey';
 import type { PreparedHost } from '@/lib/operations/deploy/options/stages';

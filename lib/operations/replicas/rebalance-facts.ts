@@ -1,7 +1,7 @@
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { type Balance, type BalanceNode, planBalance } from '@/lib/operations/replicas/health/balance';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { asked, type Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { asked, type Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import type { Move } from '@/lib/operations/replicas/health/balance';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';

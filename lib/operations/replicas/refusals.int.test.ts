@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, expect, test, vi } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import * as recovery from '@/lib/protocols/dolphindb/chunks';
 import * as perf from '@/lib/protocols/dolphindb/perf';
 import * as calls from '@/lib/protocols/dolphindb/replicas';

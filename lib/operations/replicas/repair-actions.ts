@@ -1,6 +1,6 @@
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { counted } from '@/lib/core/text';
 import { isGood } from '@/lib/operations/replicas/health/diagnose';

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { expecting } from '@/lib/core/input/rule';
 import { fingerprint } from '@/lib/operations/replicas/health/diagnose';
 import {

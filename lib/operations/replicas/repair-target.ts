@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { destinationOf, type Placement } from '@/lib/core/topology/replicas';
 import { isGood, isSettled, isSource, repairsOf } from '@/lib/operations/replicas/health/diagnose';
 import { problemsIn, Storage, takeSnapshot } from '@/lib/operations/replicas/health/snapshot';

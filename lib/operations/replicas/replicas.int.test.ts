@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
-import { tokenOf } from '@/lib/core/consent';
+import { tokenOf } from '@/lib/core/findings/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { repairsOf } from '@/lib/operations/replicas/health/diagnose';

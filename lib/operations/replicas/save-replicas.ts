@@ -4,7 +4,7 @@ import { hostAction } from '@/lib/cluster/installations/remote';
 import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import { CHUNK_ID } from '@/lib/protocols/dolphindb/replicas';
 

@@ -1,5 +1,5 @@
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import {
   onStorageLeader,

@@ -4,7 +4,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { FoundCluster, NamedInstallation } from '../take-over/clusters';
 import type { Seen } from '../take-over/discover';
 import { locationsOf, ownDirectory } from '../take-over/paths';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { clusterFactsChanged, inventoryChanged } from '@/lib/cluster/records/changes';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { forgetView } from '@/lib/cluster/revisions/view';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { forgetRoutes } from '@/lib/inventory/hosts/node-ports';
 import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';

@@ -3,7 +3,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { typedPassword } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { db } from '@/lib/platform/db/client';

@@ -10,7 +10,7 @@ import { markForRestart } from '@/lib/cluster/revisions/record';
 import { effectOf } from '@/lib/cluster/revisions/restart-needs';
 import { nextNumber, storeRevision } from '@/lib/cluster/revisions/store';
 import { readdress } from '@/lib/core/config/readdress';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { EVERYWHERE, withAddresses } from '@/lib/inventory/hosts/address-range';
 import { forNodes } from '@/lib/inventory/hosts/node-address';

@@ -1,7 +1,7 @@
 // @needs hosts=1 docker
 import { expect, test } from 'vitest';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';

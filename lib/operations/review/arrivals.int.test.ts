@@ -1,6 +1,6 @@
 // @needs hosts=2
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { standaloneSpec } from '@/lib/core/topology/standalone';

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import * as peers from '@/lib/cluster/observe/peers';
 import * as planned from '@/lib/cluster/observe/planned';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { soundState } from '@/lib/state/layout';
 import { withStopped } from '@/lib/state/transitions';
 import { caseOf } from '@/lib/testing/case';

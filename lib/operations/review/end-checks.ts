@@ -2,7 +2,7 @@
 import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import { existingAt, findingsOf, withoutStartClaims } from '@/lib/cluster/revisions/findings';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { type Finding, unasked } from '@/lib/core/finding';
+import { type Finding, unasked } from '@/lib/core/findings/finding';
 import { LICENCE_CODES } from '@/lib/core/lint/licence-codes';
 import { effectsOf } from '@/lib/runs/registry';
 import type { Outlook } from './outlook';

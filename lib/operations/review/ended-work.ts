@@ -1,7 +1,7 @@
 // What a new run does to the runs and requests that are waiting.
 import 'server-only';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';

@@ -1,5 +1,5 @@
 // On a sound cluster, downtime follows from the layout, and the cluster's name confirms all of it.
-import { type Finding, isHazard } from '@/lib/core/finding';
+import { type Finding, isHazard } from '@/lib/core/findings/finding';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { isRunning } from '@/lib/state/condition';

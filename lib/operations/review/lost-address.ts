@@ -1,7 +1,7 @@
 // Findings and step labels for a host that no longer has its nodes' address. Pure.
 import { requestOf } from '@/lib/cluster/observe/planned';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Plan } from '@/lib/runs/plan';
 import { withLabels } from '@/lib/runs/steps';
 import { changeAddress } from '@/lib/state/next-step/address';

@@ -5,8 +5,8 @@ import { processesOf } from '@/lib/cluster/installations/process/processes';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { WITH_SBIN } from '@/lib/inventory/hosts/probe/script';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 

@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import * as files from '@/lib/cluster/revisions/read-files';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { caseOf } from '@/lib/testing/case';
 import { put } from '@/lib/testing/local-cluster';
 import { localHost } from '@/lib/testing/local-host';

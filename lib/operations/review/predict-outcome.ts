@@ -9,7 +9,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import { lastRead } from '@/lib/cluster/revisions/last-read';
 import { newestApplied } from '@/lib/cluster/revisions/store';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { Plan, PlanStep } from '@/lib/runs/plan';

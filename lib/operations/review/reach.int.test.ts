@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
 import { lintContext, lintSpec } from '@/lib/cluster/records/lint-draft';
-import { type Access, fullAccess } from '@/lib/core/access';
+import { type Access, fullAccess } from '@/lib/core/access/access';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { usableHosts } from '@/lib/inventory/hosts/visible';
 import { launchCommands } from '@/lib/operations/launch-commands/operation';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { posix } from 'node:path';
-import { type Access, can, notVisible, requireOn } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import { type Access, can, notVisible, requireOn } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { neighboursOf, usableHosts } from '@/lib/inventory/hosts/visible';
 import { db } from '@/lib/platform/db/client';

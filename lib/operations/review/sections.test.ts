@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import { linesOf, sectionsOf } from './sections';
 

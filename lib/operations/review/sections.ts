@@ -1,5 +1,5 @@
 // Where a review shows each finding and each line of its summary: the decision first, and the rest folded.
-import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/finding';
+import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/findings/finding';
 import { HAND_EDIT, type PlanSummary, type SummaryDetail, summaryLines } from '@/lib/runs/outline-view';
 
 /** These findings are left out, because the fields for the start time and the approval show them. */

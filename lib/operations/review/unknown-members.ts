@@ -1,7 +1,7 @@
-import { callAndReply, cannotTellSentence } from '@/lib/core/cannot-tell';
-import { cannotTellFinding } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { callAndReply, cannotTellSentence } from '@/lib/core/findings/cannot-tell';
+import { cannotTellFinding } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';

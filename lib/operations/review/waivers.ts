@@ -3,8 +3,8 @@ import { checkCompatibility } from '@/lib/cluster/compatibility/check';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { withWaivers } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
+import { withWaivers } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding } from '@/lib/core/findings/finding';
 import { sameVersion } from '@/lib/core/lint/version';
 import { serverVersionOf, waiversOf } from '@/lib/runs/waivers';
 

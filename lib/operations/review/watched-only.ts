@@ -1,6 +1,6 @@
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 

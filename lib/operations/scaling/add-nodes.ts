@@ -1,6 +1,6 @@
 import { AddNodesArgs } from '@/lib/cluster/rollout/node-change-args';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { addNode } from '@/lib/protocols/dolphindb/membership';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action, ActionContext } from '@/lib/runs/action';

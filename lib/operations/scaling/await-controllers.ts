@@ -3,7 +3,7 @@ import { asGuest } from '@/lib/cluster/installations/sessions/with-session';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ChangingArgs } from '@/lib/cluster/rollout/node-change-args';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { isInContact } from '@/lib/protocols/dolphindb/leader';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import type { ActionContext } from '@/lib/runs/action';

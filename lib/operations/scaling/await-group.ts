@@ -3,7 +3,7 @@ import { ControllersArgs } from '@/lib/cluster/installations/args';
 import { pollNodes, startOf } from '@/lib/cluster/installations/process/node-progress';
 import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isInContact, type LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { Action } from '@/lib/runs/action';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import { movedNodes, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
 import { dependentBackups } from '@/lib/operations/shared/dependent-backups';

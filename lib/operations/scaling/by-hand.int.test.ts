@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { severalServers } from '@/e2e/support/by-hand';
 import { removeByHand, setUpByHand } from '@/e2e/support/typing';
-import { tokenOf } from '@/lib/core/consent';
-import type { Finding } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { suggestNode } from '@/lib/core/topology/change-nodes-defaults';
 import { withMoves } from '@/lib/core/topology/change-nodes-moves';

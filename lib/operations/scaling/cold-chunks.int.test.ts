@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { tokenOf } from '@/lib/core/consent';
-import { forbids } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { registerAction } from '@/lib/runs/registry';

@@ -3,7 +3,7 @@ import { FakeCluster } from '@/e2e/simulator/script/fake-cluster';
 import { formatVector } from '@/e2e/simulator/script/format';
 import { T, table, vectorOf } from '@/e2e/simulator/script/values';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
-import { forbids, isHazard } from '@/lib/core/finding';
+import { forbids, isHazard } from '@/lib/core/findings/finding';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { placementsOf } from '@/lib/core/topology/replicas';

@@ -3,8 +3,8 @@
 import { z } from 'zod';
 import { ControllersArgs } from '@/lib/cluster/installations/args';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted, type Text } from '@/lib/core/text';
 import { hostsApart, Placement, placementsOf } from '@/lib/core/topology/replicas';
 import { holdsData } from '@/lib/core/topology/roles';

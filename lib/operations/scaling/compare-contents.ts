@@ -4,7 +4,7 @@ import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { CompareContentsArgs, NoteContentsArgs } from '@/lib/cluster/rollout/node-change-args';
 import { watchBacklog } from '@/lib/core/async/progress';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import { backupSettings } from '@/lib/protocols/dolphindb/new-controllers';
 import type { Action, ActionContext, Saw, Wait } from '@/lib/runs/action';

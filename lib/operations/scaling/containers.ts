@@ -1,7 +1,7 @@
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { SetupFacts } from './gather-facts';
 import { changedCluster } from './target-cluster';
 

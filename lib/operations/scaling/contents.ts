@@ -3,7 +3,7 @@ import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers'
 import { fullName, onNode, tablesNow } from '@/lib/cluster/installations/sessions/old-tables';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { NoteContentsArgs } from '@/lib/cluster/rollout/node-change-args';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { userList } from '@/lib/protocols/dolphindb/new-controllers';
 import { ownQuery } from '@/lib/protocols/dolphindb/own-queries';

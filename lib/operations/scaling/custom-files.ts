@@ -1,8 +1,8 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';

@@ -31,7 +31,7 @@ import { configView } from '@/lib/cluster/revisions/view';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import type { Workload } from '@/lib/cluster/workloads/types';
 import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { changeMethod, movedNodes, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
 import type { NodesRestore } from '@/lib/core/topology/change-nodes-restore';

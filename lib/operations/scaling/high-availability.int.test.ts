@@ -4,7 +4,7 @@ import { enterClusterPassword } from '@/lib/cluster/installations/sessions/fix-l
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setSources, sources } from '@/lib/cluster/records/sources';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { withHighAvailability } from '@/lib/core/topology/high-availability';
 import { ClusterSpec } from '@/lib/core/topology/spec';

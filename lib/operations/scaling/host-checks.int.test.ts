@@ -6,7 +6,7 @@ import * as processes from '@/lib/cluster/installations/process/processes';
 import * as sessions from '@/lib/cluster/installations/sessions/with-session';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import * as peers from '@/lib/cluster/observe/peers';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';
 import * as routes from '@/lib/inventory/hosts/node-route';

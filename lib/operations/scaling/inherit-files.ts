@@ -5,8 +5,8 @@ import { briefly, hostAction, hostOf } from '@/lib/cluster/installations/remote'
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { InheritFilesArgs } from '@/lib/cluster/rollout/node-change-args';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import { finding } from '@/lib/core/findings/make-finding';
 import { KEY_FILES } from '@/lib/operations/metadata-backup/items';
 import type { ActionContext } from '@/lib/runs/action';
 

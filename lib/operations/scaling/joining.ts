@@ -1,8 +1,8 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { type Finding, forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { nodesOn } from '@/lib/core/topology/nodes';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { installationMissing } from '@/lib/cluster/installations/missing';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
 import { presenceOf } from './presence';

@@ -1,7 +1,7 @@
 import type { ControllersArgs } from '@/lib/cluster/installations/args';
 import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import type { SaveRowsArgs } from '@/lib/cluster/rollout/node-change-args';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { getClusterNodesCfg } from '@/lib/protocols/dolphindb/cluster-config';
 import { isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { saveNodeRows, saveSettingLines } from '@/lib/protocols/dolphindb/membership';

@@ -1,5 +1,5 @@
 // Deck has no record of a node's data while the node moves, so the `next-start` rule cannot protect that start.
-import { distinctFindings } from '@/lib/core/merge-findings';
+import { distinctFindings } from '@/lib/core/findings/merge-findings';
 import type { Hook } from '@/lib/runs/hooks';
 import 'server-only';
 import { hostOf } from '@/lib/cluster/installations/remote';

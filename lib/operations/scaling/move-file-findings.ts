@@ -1,8 +1,8 @@
 import { cannotCopy, cannotRead } from '@/lib/cluster/backup-files/errors';
 import type { Measure } from '@/lib/cluster/backup-files/measure';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 const notUtf8 = (alias: string, host: string, path: string): Finding =>
   finding.error('SETUP-MOVE-NAME', {

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 /** A link of a moving node. `from` is the old host and `host` the new one. */
 interface About {

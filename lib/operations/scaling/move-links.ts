@@ -10,7 +10,7 @@ import {
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { canBeOwn } from '@/lib/cluster/records/layout';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { mountTable } from './move-disks';
 import * as blocked from './move-link-findings';
 import { NOT_OWN } from './transfer-directories';

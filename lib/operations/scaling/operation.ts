@@ -1,4 +1,4 @@
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import { gatherFinish } from './finish-switch';
 import { gatherSites } from './gather-sites';
 import { moveConsequences } from './move-consequences';
@@ -10,8 +10,8 @@ import { setupSummary } from './summary';
 import 'server-only';
 import { confirmJoining } from '@/lib/cluster/installations/sessions/confirm-account';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
-import { type Finding, forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import {
   type ChangeMethod,

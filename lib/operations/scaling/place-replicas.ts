@@ -4,7 +4,7 @@ import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-c
 import { PlaceReplicasArgs } from '@/lib/cluster/rollout/node-change-args';
 import { controllersArgs } from '@/lib/cluster/rollout/steps';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { counted } from '@/lib/core/text';
 import { nodesOf } from '@/lib/core/topology/nodes';

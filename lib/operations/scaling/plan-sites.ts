@@ -13,7 +13,7 @@ import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { agentFor, allNodes, controllersArgs } from '@/lib/cluster/rollout/steps';
 import { heldStopStages, releaseStage, stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { entriesIn } from '@/lib/core/config/edit';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { removedNodes } from '@/lib/core/topology/change-nodes';
 import { oppositeSites } from '@/lib/core/topology/change-sites';
 import { documentsWithSites } from '@/lib/core/topology/change-sites-files';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { Claims } from '@/lib/core/topology/claims';
 import { withHighAvailability } from '@/lib/core/topology/high-availability';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { createdByRun } from '@/lib/inventory/hosts/probe/check-storage';
 import { withoutProvided } from './provided-directories';
 

@@ -3,7 +3,7 @@
 import 'server-only';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { dedicatedUserOf } from '@/lib/inventory/hosts/dedicated-user';
 import { isCreatedByRun } from '@/lib/inventory/hosts/probe/check-storage';
 import { type SurveyedHost, surveyHosts } from '@/lib/operations/deploy/options/survey';

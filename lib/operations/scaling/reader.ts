@@ -1,7 +1,7 @@
 import 'server-only';
 import { describeRun } from '@/lib/cluster/observe/stopped-runs';
 import { allAliases, type UnfinishedReader } from '@/lib/cluster/observe/unfinished';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import { newestFirst } from '@/lib/runs/order';

@@ -1,7 +1,7 @@
 import { type RecordSetupArgs, recordSetupType } from '@/lib/cluster/rollout/node-change-args';
 import { shell } from '@/lib/core/commands/quote';
 import { siteOf } from '@/lib/core/config/site';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isInPlace } from '@/lib/core/topology/change-sites';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { getClusterNodesCfg } from '@/lib/protocols/dolphindb/cluster-config';

@@ -2,7 +2,7 @@ import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { RemoveNodesArgs } from '@/lib/cluster/rollout/node-change-args';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import { listedCounts, totalOf } from '@/lib/protocols/dolphindb/chunk-census';
 import { loneChunks } from '@/lib/protocols/dolphindb/chunks';

@@ -7,7 +7,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { goneFindings } from '@/lib/core/topology/change-nodes-gone';

@@ -1,8 +1,8 @@
 // What a node change does to asynchronous replication between clusters. Pure.
 
 import { replicationRole } from '@/lib/cluster/backup-files/lasting-work';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { removedNodes } from '@/lib/core/topology/change-nodes';
 import type { NodeSpec, Role } from '@/lib/core/topology/spec';
 import { clusterCfgOf } from '@/lib/operations/metadata-backup/items';

@@ -3,7 +3,7 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { getRevision, type Revert, revertTo } from '@/lib/cluster/revisions/history';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Locale } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { type NodesRestore, planNodesRestore } from '@/lib/core/topology/change-nodes-restore';

@@ -1,5 +1,5 @@
 // What a run says when the Raft group did not form at its new addresses. Pure.
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { namesOf } from '@/lib/core/topology/nodes';
 import type { SitesReturn } from './return-record';

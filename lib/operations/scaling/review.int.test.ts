@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import * as sessions from '@/lib/cluster/installations/sessions/with-session';
 import { controllersOf } from '@/lib/cluster/records/layout';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { suggestNode } from '@/lib/core/topology/change-nodes-defaults';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { nodesOf } from '@/lib/core/topology/nodes';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { secretsIn } from '@/lib/core/config/secret-values';
 import { expecting, saying } from '@/lib/core/input/rule';
-import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
+import { MAX_STORED_INTEGER } from '@/lib/core/input/stored-integer';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { ChangeFacts } from '@/lib/core/topology/change-nodes-findings';

@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { leavingNodes, removedNodes } from '@/lib/core/topology/change-nodes';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';

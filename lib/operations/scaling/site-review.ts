@@ -3,8 +3,8 @@
 import { isGroupKey } from '@/lib/cluster/revisions/documents';
 import type { Override } from '@/lib/cluster/revisions/types';
 import type { CurrentDocument } from '@/lib/core/config/document';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { NewNode, NodeChange } from '@/lib/core/topology/change-nodes';
 import { addressAfter } from '@/lib/core/topology/change-sites';

@@ -1,7 +1,7 @@
 // How titles, reviews and the audit log name the ports and addresses that change. Pure.
 import type { SshMove } from '@/lib/cluster/rollout/node-change-args';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { addressAfter, siteChanges } from '@/lib/core/topology/change-sites';

@@ -3,7 +3,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { driftReport } from '@/lib/cluster/revisions/drift';
 import { holdServices, releaseServices } from '@/lib/cluster/rollout/hold';
 import { startController } from '@/lib/cluster/rollout/start-process';
-import { forbids, isHazard } from '@/lib/core/finding';
+import { forbids, isHazard } from '@/lib/core/findings/finding';
 import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
 import { succeed } from '@/lib/testing/container-cluster';
 import { changeInterrupted, renumber, withRenumberableCluster } from '@/lib/testing/lost-address';

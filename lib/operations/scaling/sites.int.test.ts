@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { driftReport } from '@/lib/cluster/revisions/drift';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { healthOf } from '@/lib/health/health';
 import { sightHost } from '@/lib/health/probes/hosts/sight';
 import { editHost } from '@/lib/inventory/hosts/check-hosts';

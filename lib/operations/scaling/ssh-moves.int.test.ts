@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { resolveCluster, storeLayout, storeMembers } from '@/lib/cluster/records/resolve-cluster';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { specWithSites } from '@/lib/core/topology/change-sites';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { addHosts } from '@/lib/inventory/hosts/add-hosts';

@@ -3,7 +3,7 @@ import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { configView } from '@/lib/cluster/revisions/view';
 import { quote } from '@/lib/core/commands/quote';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { gatherCluster } from '@/lib/operations/upgrade/checks/gather-cluster';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { changedSpec } from '@/lib/core/topology/change-nodes';
 import { suggestHostNodes } from '@/lib/core/topology/change-nodes-defaults';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';

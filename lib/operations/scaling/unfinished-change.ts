@@ -3,7 +3,7 @@ import { type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resol
 import { newestApplied } from '@/lib/cluster/revisions/store';
 import type { RecordSetupArgs } from '@/lib/cluster/rollout/node-change-args';
 import { secretsIn } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { changedSpec, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
 import { isInPlace } from '@/lib/core/topology/change-sites';
 import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';

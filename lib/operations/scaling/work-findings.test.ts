@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Listings, Workload } from '@/lib/cluster/workloads/types';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { withHighAvailability } from '@/lib/core/topology/high-availability';

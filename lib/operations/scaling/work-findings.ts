@@ -2,8 +2,8 @@
 import { resolve } from 'node:path/posix';
 import { activeJobs, listed, persistedTables } from '@/lib/cluster/backup-files/lasting-work';
 import type { Workload } from '@/lib/cluster/workloads/types';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { movedNodes } from '@/lib/core/topology/change-nodes';
 import type { SetupFacts } from './gather-facts';
 import type { Move } from './moves';

@@ -2,8 +2,8 @@ import { exemptionOf } from '@/lib/cluster/installations/process/needrestart';
 import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 
 /** What would start a node at boot. `file` and `engine` are states of unit files, such as `enabled`. */

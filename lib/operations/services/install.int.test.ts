@@ -4,7 +4,7 @@ import * as guard from '@/lib/cluster/installations/launch/guard';
 import * as launches from '@/lib/cluster/installations/launch/records';
 import * as watchdogs from '@/lib/cluster/installations/launch/watchdogs';
 import * as shutdowns from '@/lib/cluster/installations/process/systemd-shutdown';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { registerOperations } from '@/lib/registry/register';
 import { planStop } from '@/lib/testing/case';
 import { localContext } from '@/lib/testing/local-host';

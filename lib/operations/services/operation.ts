@@ -5,7 +5,7 @@ import { unitFile, unitName } from '@/lib/cluster/installations/process/systemd-
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodeStep } from '@/lib/cluster/rollout/steps';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { to } from '@/lib/runs/result';

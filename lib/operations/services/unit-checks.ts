@@ -7,8 +7,8 @@ import { jobsOf, starterAtBoot } from '@/lib/cluster/installations/launch/watchd
 import { unitState } from '@/lib/cluster/installations/process/systemd';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import type { UnitArgs } from '@/lib/cluster/rollout/args';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext, PreflightContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
 import { planSteps } from '@/lib/runs/plan-schema';

@@ -12,8 +12,8 @@ import { shutdownUnitName, unitPath } from '@/lib/cluster/installations/process/
 import { CHECK_MS, hostAction, hostOf, isNoRoot } from '@/lib/cluster/installations/remote';
 import { InstallUnitArgs, UnitArgs } from '@/lib/cluster/rollout/args';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { PLAIN_USER } from '@/lib/core/user-names';
+import { AppError } from '@/lib/core/errors/errors';
+import { PLAIN_USER } from '@/lib/core/names/user-names';
 import type { Action, ActionContext, HostContext, Impact } from '@/lib/runs/action';
 import {
   activateCommands,

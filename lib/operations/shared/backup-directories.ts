@@ -7,7 +7,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { listContents } from '@/lib/core/commands/contents';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { giveCommand } from '@/lib/operations/deploy/options/directories';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { db } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { setSources } from '@/lib/cluster/records/sources';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { uploadedFile } from '@/lib/inventory/packages/receive';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';

@@ -1,6 +1,6 @@
 // Hours or a pause may lie between an upgrade's preparation and its stops.
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';
 

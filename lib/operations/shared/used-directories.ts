@@ -10,9 +10,9 @@ import { DESTROYED_PREFIX, OF_FILE_SYSTEM, VACATED_FILE } from '@/lib/core/comma
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { dataOf } from '@/lib/inventory/hosts/claims';

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { skippedWorkOf } from '@/lib/cluster/records/skipped-work';
 import { freshState } from '@/lib/cluster/observe/fresh';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { operations } from '@/lib/registry/kinds';
 import { createRun } from '@/lib/runs/create';

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/observe/fresh';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';
 import { createTable, untilAnswering } from '@/lib/testing/data';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { updateHost } from '@/lib/inventory/hosts/add-hosts';
 import { assignCredential, workAs } from '@/lib/inventory/hosts/change-login';
 import { forgetRoutes } from '@/lib/inventory/hosts/node-ports';

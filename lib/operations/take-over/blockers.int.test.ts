@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { pseudo, severalServers } from '@/lib/testing/seen-hosts';
 import { checkAccess } from './check-access';
 import { allMembers, clustersIn } from './clusters';

@@ -1,7 +1,7 @@
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import type { FileKind } from '@/lib/core/config/tree';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { unparsedLines } from '@/lib/core/topology/unparsed';
 import { allMembers, type FoundCluster, type SeenHost } from './clusters';
 import { projectFilesOf } from './container-files';

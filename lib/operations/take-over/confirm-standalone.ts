@@ -1,7 +1,7 @@
 import 'server-only';
 import { posix as path } from 'node:path';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { isSingleMode } from '@/lib/protocols/dolphindb/nodes';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -2,7 +2,7 @@ import { posix as path } from 'node:path';
 import type { GroupKey } from '@/lib/cluster/revisions/documents';
 import { entriesIn, removeEntry, setEntry } from '@/lib/core/config/edit';
 import { parseOwnSite, siteOf } from '@/lib/core/config/site';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { lintCluster } from '@/lib/core/lint/lint';
 import { withSites } from '@/lib/core/topology/change-sites-files';
 import { seatOf } from '@/lib/core/topology/roles';

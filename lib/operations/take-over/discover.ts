@@ -1,7 +1,7 @@
 import 'server-only';
 import { linksCommand, parseLinks } from '@/lib/cluster/installations/links';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
-import { AppError, findingOf } from '@/lib/core/errors';
+import { AppError, findingOf } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { serverOf } from '@/lib/core/topology/claims';
 import { isStandaloneNode } from '@/lib/core/topology/roles';

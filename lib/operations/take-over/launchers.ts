@@ -3,9 +3,9 @@ import { inspectionContext } from '@/lib/cluster/installations/launch/inspection
 import { programOf } from '@/lib/cluster/installations/launch/programs';
 import { unknownLaunchers } from '@/lib/cluster/installations/launch/unknown-launchers';
 import { isNoRoot } from '@/lib/cluster/installations/remote';
-import { isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { type Member, membersOf, type SeenHost, type SeenLauncher } from './clusters';
 import { locationsOf } from './paths';

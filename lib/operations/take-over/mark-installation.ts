@@ -9,7 +9,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { runsPackage, versionOf } from '@/lib/cluster/installations/sessions/version';
 import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Action, HostContext } from '@/lib/runs/action';
 
 export const MarkArgs = InstalledAt.extend({

@@ -1,6 +1,6 @@
 import type { ServerProcess } from '@/lib/core/commands/processes';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { loginRemedy } from './check-access';
 import { checkFile } from './check-files';
 import { allMembers, type FoundCluster, type Member, membersOf, type SeenHost } from './clusters';

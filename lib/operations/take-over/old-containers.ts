@@ -17,7 +17,7 @@ import { InstalledAt } from '@/lib/cluster/records/node';
 import { listContents } from '@/lib/core/commands/contents';
 import { flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { IMAGE_LICENCE } from './foreign-containers';

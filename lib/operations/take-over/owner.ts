@@ -1,8 +1,8 @@
 import { readMarker } from '@/lib/cluster/installations/marker';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { FoundCluster } from './clusters';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { parseLicence } from '@/lib/inventory/licences/parse';

@@ -1,6 +1,6 @@
-import { AppError, isAppError } from '@/lib/core/errors';
-import { forgetRejection, type Login, rejectionOf, takeLoginSlot } from '@/lib/core/login-guard';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
+import { forgetRejection, type Login, rejectionOf, takeLoginSlot } from '@/lib/core/access/login-guard';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { TakeOverInput } from './take-over';
 
 const rejected = (user: string, seen: string): AppError =>

@@ -2,7 +2,7 @@ import { posix as path } from 'node:path';
 import { canBeOwn } from '@/lib/cluster/records/layout';
 import type { InstallPaths as Parts } from '@/lib/cluster/records/node';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { containerPaths } from '@/lib/core/topology/compose';
 import { ROLE_FILES } from '@/lib/core/topology/roles';
 import type { NamedInstallation } from './clusters';

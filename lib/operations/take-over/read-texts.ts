@@ -1,6 +1,6 @@
 import { MAX_CONFIG_BYTES } from '@/lib/core/config/size-limits';
 import { decodeConfig } from '@/lib/core/encoding/decode';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { SeenHost } from './clusters';
 

@@ -2,7 +2,7 @@
 // Unlike the tests beside it, this one uses the run engine, so the safety rules apply.
 import { afterAll, describe, expect, it } from 'vitest';
 import { quote } from '@/lib/core/commands/quote';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { db } from '@/lib/platform/db/client';
 import { isDataNodeReady, startNodes } from '@/lib/protocols/dolphindb/nodes';
 import { scalar } from '@/lib/protocols/dolphindb/values';

@@ -3,10 +3,10 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { tokenOf } from '@/lib/core/consent';
-import { AppError } from '@/lib/core/errors';
-import { allowRetry } from '@/lib/core/login-guard';
-import { sha256 } from '@/lib/core/sha256';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { AppError } from '@/lib/core/errors/errors';
+import { allowRetry } from '@/lib/core/access/login-guard';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import * as connections from '@/lib/inventory/hosts/check-hosts';
 import * as routes from '@/lib/inventory/hosts/node-route';
 import { db } from '@/lib/platform/db/client';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Finding, isQuestion } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { UnixUser } from '@/lib/inventory/hosts/credential-schemas';
 

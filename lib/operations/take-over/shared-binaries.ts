@@ -1,7 +1,7 @@
 import { posix as path } from 'node:path';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { seatOf } from '@/lib/core/topology/roles';
 import { membersOf, type NamedInstallation } from './clusters';

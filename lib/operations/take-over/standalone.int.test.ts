@@ -5,7 +5,7 @@ import { file, inTerminal, unpacked } from '@/e2e/support/by-hand';
 import { cleanHosts, onHost } from '@/e2e/support/hosts';
 import { processOf, rowsOf, startWithRows, underUnit } from '@/e2e/support/standalone-by-hand';
 import { closeAfter } from '@/lib/core/async/closing';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';

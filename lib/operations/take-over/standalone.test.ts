@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { standalonePaths } from '@/lib/cluster/records/node';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { host, run, severalServers } from '@/lib/testing/seen-hosts';
 import { clustersIn, type FoundCluster, type SeenHost } from './clusters';
 import { noticesOf } from './notices';

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { FoundCluster } from './clusters';
 import { takeOverRuns } from './plan';

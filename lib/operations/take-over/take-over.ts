@@ -8,10 +8,10 @@ import { contextOf, resolveCluster, storeInstallations } from '@/lib/cluster/rec
 import { ClusterEnvironment, ClusterName } from '@/lib/cluster/records/schemas';
 import { withFoundCluster } from '@/lib/cluster/records/session-policies';
 import { storeRevision } from '@/lib/cluster/revisions/store';
-import type { Consent } from '@/lib/core/consent';
-import { tokensOf } from '@/lib/core/consent';
-import { AppError } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import type { Consent } from '@/lib/core/findings/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
+import { AppError } from '@/lib/core/errors/errors';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { versionName } from '@/lib/inventory/packages/name';

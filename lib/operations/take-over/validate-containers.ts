@@ -1,8 +1,8 @@
 import { shell } from '@/lib/core/commands/quote';
 import { entriesIn, removeEntry } from '@/lib/core/config/edit';
 import { siteOf } from '@/lib/core/config/site';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { isMountable } from '@/lib/core/topology/mountable';
 import type { FoundCluster, NamedInstallation } from './clusters';
 import { projectFindings, spareSites } from './container-files';

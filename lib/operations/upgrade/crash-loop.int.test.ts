@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
 import { review } from '@/lib/operations/operation';

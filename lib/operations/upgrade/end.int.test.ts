@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { recordedState } from '@/lib/cluster/observe/recorded';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { begin, review } from '@/lib/operations/operation';
 import type { Actor } from '@/lib/platform/audit/write';

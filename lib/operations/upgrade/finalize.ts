@@ -1,5 +1,5 @@
 import 'server-only';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { noRollback } from '@/lib/operations/review/words';
 import { to } from '@/lib/runs/result';
 import type { Operation } from '../operation';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { tokensOf } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { deletePackage } from '@/lib/inventory/packages/packages';
 import { begin, review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Rule } from '@/e2e/simulator/surprise-rule';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backup } from '@/lib/operations/metadata-backup/operation';

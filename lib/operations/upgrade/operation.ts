@@ -1,9 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
-import { type Finding, isQuestion, type Question } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import { type Finding, isQuestion, type Question } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { versionName } from '@/lib/inventory/packages/name';
 import { backupPaths } from '@/lib/operations/metadata-backup/paths';

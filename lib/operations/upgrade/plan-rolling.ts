@@ -2,7 +2,7 @@ import { type ClusterContext, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { controllersDownFindings, recoveryFindings } from '@/lib/cluster/rollout/gate-findings';
 import { leaderLast, roundStages } from '@/lib/cluster/rollout/rounds';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupByHost, requireDownloadAddress } from '@/lib/operations/deploy/plan';
 import { backupStages, recordBackupStage } from '@/lib/operations/metadata-backup/stages';
 import type { PlanStage } from '@/lib/runs/plan';

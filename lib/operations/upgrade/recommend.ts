@@ -1,4 +1,4 @@
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { capabilitiesOf } from '@/lib/core/topology/roles';

@@ -3,7 +3,7 @@ import type { DataState } from '@/lib/cluster/backup-files/data-state';
 import { clusterFactsChanged } from '@/lib/cluster/records/changes';
 import { misnamedIn } from '@/lib/cluster/records/reported-versions';
 import { recordRolledBack } from '@/lib/cluster/revisions/rolled-back';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma, Upgrade } from '@/lib/platform/db/generated/client';
 import { overStates } from '@/lib/platform/db/upgrade-states';

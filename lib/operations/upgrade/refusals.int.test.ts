@@ -3,7 +3,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import * as plugins from '@/lib/cluster/plugins/inventory';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import * as paths from '@/lib/operations/metadata-backup/paths';
 import { db } from '@/lib/platform/db/client';

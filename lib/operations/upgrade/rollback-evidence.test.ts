@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { chunksGone, dataUnchecked, editsUndone, structureUnchecked } from '@/lib/safety/rewind/findings';
 import { dataLossOf } from './rollback-evidence';
 

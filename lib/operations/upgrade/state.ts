@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { overStates, type StoredState } from '@/lib/platform/db/upgrade-states';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus, StageView } from '@/lib/runs/view';

@@ -1,8 +1,8 @@
 // A run may start or resume long after its review, so it looks for the restore points again.
 import 'server-only';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { notHeldOf } from '@/lib/partitions/loss/amounts';
 import { notHeldWords } from '@/lib/partitions/loss/findings';
 import { findHolders } from '@/lib/partitions/loss/holders';

@@ -1,6 +1,6 @@
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import { type Finding, forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { amountOf } from '@/lib/partitions/loss/amounts';
 import { amountWords, deletesOf, lossFindings } from '@/lib/partitions/loss/findings';
 import type { Loss } from '@/lib/partitions/loss/types';

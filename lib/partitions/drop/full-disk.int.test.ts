@@ -2,7 +2,7 @@
 
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { showRun } from '@/lib/cli/client/lists/runs';
 import { resultOfRun } from '@/lib/page-data/run-result';
 import { examineWhole, review, startExamined } from '@/lib/operations/operation';

@@ -1,6 +1,6 @@
 // Reviewed partitions that are still there after the drop, because they changed.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import type { Amount } from '@/lib/partitions/loss/types';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';

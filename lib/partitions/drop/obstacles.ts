@@ -1,8 +1,8 @@
 // What forbids a drop. The review and every batch use the same findings.
 import { undated } from '@/lib/cluster/time-partitions/doubts';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted, joinTexts } from '@/lib/core/text';
 import type { Replication } from '@/lib/partitions/loss/types';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DatedChunk, DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import { openQuestions, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/consent';
-import { forbids } from '@/lib/core/finding';
+import { openQuestions, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/findings/consent';
+import { forbids } from '@/lib/core/findings/finding';
 import { publicError } from '@/lib/core/http/http';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { amountOf, notHeldOf, piecesOf, tableLosses } from '@/lib/partitions/loss/amounts';

@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import * as compatibility from '@/lib/cluster/compatibility/check';
-import { tokenOf } from '@/lib/core/consent';
-import { AppError } from '@/lib/core/errors';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as replication from '@/lib/partitions/loss/replication';
 import * as nodes from '@/lib/operations/replicas/health/unseen-nodes';

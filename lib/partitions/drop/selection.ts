@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { chunksBefore } from '@/lib/cluster/time-partitions/choose';
 import type { DatedChunk, DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import { groupBy } from '@/lib/core/group-by';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 
 /** The reviewed partitions of one table. The name and the index are empty if the tables share chunks. */
 const TableDrop = z.object({

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
 import { type PartitionLevel, partitionScheme } from '@/lib/protocols/dolphindb/partition-scheme';
 import { databaseChunks } from '@/lib/protocols/dolphindb/replicas';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { DatedChunk } from '@/lib/cluster/time-partitions/types';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
 import { db } from '@/lib/platform/db/client';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { onDataNodes, onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
 import { masterStatus } from '@/lib/protocols/dolphindb/replication';
 import { literal } from '@/lib/protocols/dolphindb/server-jobs';

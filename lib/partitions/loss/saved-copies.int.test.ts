@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { replacedName, stagingName } from '@/lib/core/restore-names';
+import { replacedName, stagingName } from '@/lib/core/names/restore-names';
 import { wayBack } from '@/lib/partitions/drop/way-back';
 import { db } from '@/lib/platform/db/client';
 import { recordCopy, summaryOf } from '@/lib/table-backups/offsite-storage/copies';

@@ -1,7 +1,7 @@
 // Which backups have a copy of some partitions. Only if none can have one is their data gone.
 import 'server-only';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { conditionOf } from '@/lib/table-backups/restore-points/evidence';

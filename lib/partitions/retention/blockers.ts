@@ -1,9 +1,9 @@
 // When a retention cannot be set. See https://docs.dolphindb.cn/zh/3.00.6/funcs/s/setRetentionPolicy.html. Pure.
 import { undated } from '@/lib/cluster/time-partitions/doubts';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { grouped } from '@/lib/core/format/exact';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { counted, joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fingerprintOf } from '@/lib/change-control/fingerprint';
 import type { ExaminedIntent } from '@/lib/change-control/intent';
 import type { DatedChunk, DatedDatabase, DateLevel } from '@/lib/cluster/time-partitions/types';
-import { openQuestions, tokensOf, wordFor } from '@/lib/core/consent';
+import { openQuestions, tokensOf, wordFor } from '@/lib/core/findings/consent';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { decide } from '@/lib/operations/operation';
 import { stepsOf } from '@/lib/runs/find-steps';

@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { datedDatabase } from '@/lib/cluster/time-partitions/read';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import type { Remedy } from '@/lib/core/text';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { db } from '@/lib/platform/db/client';

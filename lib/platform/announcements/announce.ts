@@ -1,6 +1,6 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { type NamedCluster, namedCluster } from '@/lib/core/cluster-environment';
+import { type NamedCluster, namedCluster } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { Tx } from '@/lib/platform/db/client';
 import { ANNOUNCEMENTS, accepts, type Topic } from './routing';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';

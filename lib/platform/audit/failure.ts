@@ -1,5 +1,5 @@
-import { outcomeAfter } from '@/lib/core/change-lock';
-import { toAppError } from '@/lib/core/errors';
+import { outcomeAfter } from '@/lib/core/access/change-lock';
+import { toAppError } from '@/lib/core/errors/errors';
 import type { AuditRecord } from './write';
 
 /** Returns the entry of a change that ended in this error. It has only the code, because a server's message can quote a script. */

@@ -1,10 +1,10 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Access, can, visibleClusters } from '@/lib/core/access';
+import { type Access, can, visibleClusters } from '@/lib/core/access/access';
 import { dayBegins, isZone } from '@/lib/core/format/zones';
 import { Day } from '@/lib/core/input/dates';
 import { zoneRule } from '@/lib/core/input/patterns';
-import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
+import { MAX_STORED_INTEGER } from '@/lib/core/input/stored-integer';
 import { db } from '@/lib/platform/db/client';
 import type { AuditEntry, Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

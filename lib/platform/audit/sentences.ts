@@ -1,4 +1,4 @@
-import type { Difference } from '@/lib/core/differences';
+import type { Difference } from '@/lib/core/changes/differences';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import { sentences } from './action-words';
 import { changedWords, detailWords, pathWords, valueWords } from './details';

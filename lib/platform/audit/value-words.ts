@@ -1,4 +1,4 @@
-import { environmentWords } from '@/lib/core/cluster-environment';
+import { environmentWords } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 
 /** The words for the values of fields that have fixed choices. */

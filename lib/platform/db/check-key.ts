@@ -1,6 +1,6 @@
 import 'server-only';
 import { env } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { finishRotation, keyIdOf, KEY_MARK as MARK } from '@/lib/platform/secrets/key-file';
 import { derivedKey, keyExists, keyFile } from '@/lib/platform/secrets/seal';
 import { db } from './client';

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { keyFileOf, markOf, readKey } from '@/lib/platform/secrets/key-file';
 import { withKey } from '@/lib/platform/secrets/seal';
 import { postgresqlUrl } from '@/server/database/postgresql.mjs';

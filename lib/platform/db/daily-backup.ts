@@ -2,7 +2,7 @@ import 'server-only';
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { dataPath } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';

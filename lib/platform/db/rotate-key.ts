@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { newKeyText } from '@/lib/platform/secrets/cipher';
 import {
   finishRotation,

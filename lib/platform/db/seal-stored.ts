@@ -3,7 +3,7 @@ import { secretRule } from '@/lib/core/config/secret-values';
 import { hideUrlPasswords } from '@/lib/core/config/url-passwords';
 import { dataPath } from '@/lib/core/env';
 import { logger } from '@/lib/core/logger';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { openValues, sealValues } from '@/lib/platform/secrets/sealed-values';
 import { db } from './client';
 import { beginPlainSql, type PlainSql, type TextColumn } from './plain-sql';

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { setLease } from '@/lib/core/lease';
+import { setLease } from '@/lib/core/access/lease';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { type DatabaseEnv, query } from '@/lib/testing/test-database';

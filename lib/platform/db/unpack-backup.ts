@@ -2,7 +2,7 @@ import { createWriteStream, mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { BACKUP_FORMAT, MANIFEST, PACKAGE_ENTRY, sha256OfFile } from '@/server/database/backup.mjs';
 import { openZip } from './backup-zip';
 

@@ -1,6 +1,6 @@
 import 'server-only';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { type AppError, databaseFaultOf } from '@/lib/core/errors';
+import { type AppError, databaseFaultOf } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from './client';
 import { writeSetting } from './write-setting';

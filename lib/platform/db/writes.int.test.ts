@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, readlinkSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { db } from './client';
 import { PrismaClient } from './generated/client';

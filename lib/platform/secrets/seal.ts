@@ -2,7 +2,7 @@ import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dataPath } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { decrypt, derive, encrypt, newKeyText, parseKey } from './cipher';
 import { keyFileOf } from './key-file';

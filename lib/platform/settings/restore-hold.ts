@@ -1,6 +1,6 @@
 // What waits for an administrator after `deck restore`. lib/deck-recovery/restore writes and releases the hold.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

@@ -2,7 +2,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { dataPath } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { auditingRefusal } from '@/lib/platform/audit/denied';
 import { type Actor, writeAudit } from '@/lib/platform/audit/write';
 import { backupsWithKey } from '@/lib/platform/db/backup-zip';

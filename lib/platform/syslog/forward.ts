@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Job, type Round, startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import type { AuditEntry } from '@/lib/platform/db/generated/client';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 
 export interface Receiver {
   host: string;

@@ -1,5 +1,5 @@
 // Marks the errors that mean "cannot tell", so that no caller takes them for a fault of the cluster.
-import { type CannotTell, checkOf, unclearReply } from '@/lib/core/cannot-tell';
+import { type CannotTell, checkOf, unclearReply } from '@/lib/core/findings/cannot-tell';
 import { joinTexts } from '@/lib/core/text';
 import { DdbError, isDdbError } from './errors';
 import { redactError } from './redact';

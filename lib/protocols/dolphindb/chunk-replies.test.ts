@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { heldCounts } from './chunk-census';
 import { parseReplicas, tallyChunks } from './chunks';
 import { isDataNodeReady } from './nodes';

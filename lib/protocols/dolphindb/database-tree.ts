@@ -1,4 +1,4 @@
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { readEach } from './batches';
 import { SYSTEM_TABLES } from './capabilities';
 import { WRITE_PROBE } from './dfs-path';

@@ -1,5 +1,5 @@
 // Reads only the leader's flag for a corrupted replica, which stays evidence when the rest of its list cannot tell.
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { type ListedChunk, listedReplicas } from './chunk-replies';
 import { pathOf } from './dfs-path';
 import { pagedRows } from './paged-rows';

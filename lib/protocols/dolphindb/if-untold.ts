@@ -1,4 +1,4 @@
-import { type CannotTell, cannotTellOf } from '@/lib/core/cannot-tell';
+import { type CannotTell, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 
 /** For `catch`: turns to other evidence if a reply says nothing. A fault or a timeout is thrown on. */
 export const ifUntold =

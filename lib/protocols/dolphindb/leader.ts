@@ -1,6 +1,6 @@
 import { closeAfter } from '@/lib/core/async/closing';
-import { type CannotTell, cannotTellOf, isCannotTell } from '@/lib/core/cannot-tell';
-import { hasMajority } from '@/lib/core/majority';
+import { type CannotTell, cannotTellOf, isCannotTell } from '@/lib/core/findings/cannot-tell';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { singleton } from '@/lib/core/singleton';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { hiddenLeader, inContact, isMislisted, listsOffline } from './contact';

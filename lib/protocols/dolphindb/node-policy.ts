@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { ReaderTest } from '@/lib/core/readers';
+import type { ReaderTest } from '@/lib/core/dolphindb/readers';
 import { singleton } from '@/lib/core/singleton';
 import type { DdbError, Site } from './errors';
 import type { Certificate } from './tls';

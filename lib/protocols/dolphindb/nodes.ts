@@ -1,4 +1,4 @@
-import { type CannotTell, cannotTellOf } from '@/lib/core/cannot-tell';
+import { type CannotTell, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { versionNumberIn } from '@/lib/core/lint/version';
 import { singleton } from '@/lib/core/singleton';
 import { unreadableReply } from './cannot-tell';

@@ -1,4 +1,4 @@
-import type { DdbRole } from '@/lib/core/perf-columns';
+import type { DdbRole } from '@/lib/core/dolphindb/perf-columns';
 import type { ServerFunctionName } from './capabilities';
 
 /** How one setting is changed and read back on a running node, according to DolphinDB's function reference. */

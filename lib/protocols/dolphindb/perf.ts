@@ -4,7 +4,7 @@ import {
   type Figure,
   metricNames,
   type NodeMetric,
-} from '@/lib/core/perf-columns';
+} from '@/lib/core/dolphindb/perf-columns';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { unreadableReply } from './cannot-tell';
 import type { DdbSession } from './session';
@@ -12,7 +12,7 @@ import { sharedCall } from './shared-calls';
 import { noteListing } from './signs-of-life';
 import type { Cell } from './value';
 
-export type { DdbRole, Figure, NodeMetric } from '@/lib/core/perf-columns';
+export type { DdbRole, Figure, NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 
 const roles: DdbRole[] = ['datanode', 'agent', 'controller', 'single', 'computenode'];
 

@@ -1,5 +1,5 @@
 // Moves a session into an SSH tunnel before it carries a secret (ADR 095).
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { SignedIn } from './account-changes';
 import { connect, type Link } from './connect';

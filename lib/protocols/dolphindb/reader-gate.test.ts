@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type ReaderResult, type ReaderTest, reliesOn, withTest } from '@/lib/core/readers';
+import { type ReaderResult, type ReaderTest, reliesOn, withTest } from '@/lib/core/dolphindb/readers';
 import { testFor } from './reader-gate';
 
 const on = (version: string, state: ReaderResult['state']): ReaderTest => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import codes from '@/lib/core/diagnosis/error-codes.json';
 import { testSession } from '@/lib/testing/dolphindb/peers';
 

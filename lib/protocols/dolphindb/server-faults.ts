@@ -1,7 +1,7 @@
 // Tells an error that reports a fault of the cluster from one that only says that Deck's request does not fit this server.
 
 import { explainRefId, isScriptError, refIdsIn } from '@/lib/core/diagnosis/error-codes';
-import { errorPattern } from '@/lib/core/system-errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import { touchesRows } from './reply-shape';
 
 const MISFIT =

@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { unreadableReply } from './cannot-tell';
 import { isDdbError } from './errors';
 import { ifUntold } from './if-untold';

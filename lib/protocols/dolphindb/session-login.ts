@@ -5,7 +5,7 @@ import {
   pausedRemedy,
   rejectionOf,
   takeLoginSlot,
-} from '@/lib/core/login-guard';
+} from '@/lib/core/access/login-guard';
 import { singleton } from '@/lib/core/singleton';
 import { isOutdated, outdateLogins, type SignedIn } from './account-changes';
 import { within } from './deadline';

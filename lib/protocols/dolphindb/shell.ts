@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { closeAfter, closeOnError } from '@/lib/core/async/closing';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import type { DdbObj } from './client';

@@ -1,5 +1,5 @@
 // Chooses how a password reaches a node: by an encrypted login, else through SSH, else in plain if allowed (ADR 095).
-import { idOf } from '@/lib/core/login-guard';
+import { idOf } from '@/lib/core/access/login-guard';
 import { singleton } from '@/lib/core/singleton';
 import { type Account, prepareRsa, prepareScram, type SendLogin } from './encrypted-login';
 import { DdbError, isDdbError } from './errors';

@@ -1,5 +1,5 @@
-import { type AppError, isAppError } from '@/lib/core/errors';
-import { isLookupFailure, unresolvedByDeck } from '@/lib/core/name-lookup';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import { isLookupFailure, unresolvedByDeck } from '@/lib/core/errors/name-lookup';
 import { DdbError } from './errors';
 import { type Dial, MAX_ANSWER_BYTES } from './socket';
 

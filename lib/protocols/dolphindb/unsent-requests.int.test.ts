@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as loginGuard from '@/lib/core/login-guard';
+import * as loginGuard from '@/lib/core/access/login-guard';
 import { testSession } from '@/lib/testing/dolphindb/peers';
 import { outcome } from '@/lib/testing/outcome';
 import { DdbInt } from './client';

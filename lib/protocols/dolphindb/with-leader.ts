@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { closeAfter } from '@/lib/core/async/closing';
-import { callAndReply } from '@/lib/core/cannot-tell';
+import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { DdbError, isDdbError, type Site } from './errors';
 import {
   activeMaster,

@@ -1,6 +1,6 @@
 import ssh2 from 'ssh2';
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { faultInTest } from '@/lib/testing/faults';
 import { fault, onHost, sandboxHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';
 import { connectHost } from './connect';

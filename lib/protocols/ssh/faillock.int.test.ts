@@ -1,6 +1,6 @@
 // @needs hosts=1
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { allowRetry } from '@/lib/core/login-guard';
+import { allowRetry } from '@/lib/core/access/login-guard';
 import { afterTest } from '@/lib/testing/faults';
 import { outcome } from '@/lib/testing/outcome';
 import { onHost, sandboxTarget, until } from '@/lib/testing/ssh/sandbox';

@@ -1,5 +1,5 @@
 // Keeps the commands of two Decks apart on a host after a failover (ADR 048).
-import type { Lease } from '@/lib/core/lease';
+import type { Lease } from '@/lib/core/access/lease';
 
 /**
  * Each command leaves an empty file named EPOCH.PID.GROUP.START, then reads the others. It gives up if one has a

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import ssh2, { type SFTPWrapper } from 'ssh2';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { outcome } from '@/lib/testing/outcome';
 import { testLink } from '@/lib/testing/ssh/shell-server';
 import { dirForTest } from '@/lib/testing/temp-dir';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { hostKeyChanged, hostKeyUnknown } from './errors';
 import type { SshTarget } from './types';
 

@@ -1,5 +1,5 @@
 // Errors of a connection that fails before Deck is signed in.
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { seconds } from './errors';
 import type { SshTarget } from './types';
 

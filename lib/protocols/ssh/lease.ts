@@ -1,4 +1,4 @@
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { isLastingRefusal } from './sudo-errors';
 import type { HostConnection } from './types';
 

@@ -1,5 +1,5 @@
 import type { Client, SFTPWrapper } from 'ssh2';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { dial } from './dial';
 import { lost } from './errors';
 import { ExecChannel } from './exec-channel';

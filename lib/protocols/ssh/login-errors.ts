@@ -1,8 +1,8 @@
 // Errors of a login. They follow from the observed text alone, which is all that is stored of a rejection.
 
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { AppError } from '@/lib/core/errors/errors';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import type { Text } from '@/lib/core/text';
 import { PASSWORD_EXPIRED, renewPassword } from './session-errors';
 import type { SshTarget } from './types';

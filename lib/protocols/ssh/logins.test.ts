@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import ssh2 from 'ssh2';
 import { expect, onTestFinished, test } from 'vitest';
-import { allowRetry, rejectionOf } from '@/lib/core/login-guard';
+import { allowRetry, rejectionOf } from '@/lib/core/access/login-guard';
 import { dial, openThrough } from './dial';
 import { probeHostKey } from './host-key';
 import { newKeyPair } from './key-pair';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import {
   forgetRejection,
   type Login,
@@ -7,7 +7,7 @@ import {
   type Rejection,
   rejectionOf,
   takeLoginSlot,
-} from '@/lib/core/login-guard';
+} from '@/lib/core/access/login-guard';
 import { joinTexts } from '@/lib/core/text';
 import { sudoPassword } from './errors';
 import { loginFailed, loginRemedy } from './login-errors';

@@ -1,5 +1,5 @@
 // Errors of the name lookup and of the TCP connection.
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Remedy, Text } from '@/lib/core/text';
 
 /** Returns the layer that failed and its remedy, from a system error or the words of a jump host's sshd. */

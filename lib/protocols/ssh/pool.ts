@@ -1,5 +1,5 @@
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { connectHost } from './connect';
 import { carriers } from './dial';
 import { cancelled } from './errors';

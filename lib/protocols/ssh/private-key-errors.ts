@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 
 const pasteWhole = {
   en: 'Paste the whole file, including its first and last lines. OpenSSH, PEM, PKCS#8 and PuTTY keys work.',

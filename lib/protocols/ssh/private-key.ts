@@ -1,8 +1,8 @@
 import { createPrivateKey } from 'node:crypto';
 import ssh2 from 'ssh2';
 import sshpk from 'sshpk';
-import { type AppError, isAppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { keyError } from './private-key-errors';
 import { decryptPuttyKey } from './private-key-putty';

@@ -1,4 +1,4 @@
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { networkFailure } from './network-errors';
 import type { SshTarget } from './types';
 

@@ -1,6 +1,6 @@
 // Errors of a host that accepts the login, but does not run Deck's command.
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { RemoteCommandError, seconds } from './errors';
 import type { SshTarget } from './types';

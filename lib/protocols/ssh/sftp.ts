@@ -1,6 +1,6 @@
 import type { SFTPWrapper } from 'ssh2';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Link } from './link';
 import type { Stop } from './stop';
 

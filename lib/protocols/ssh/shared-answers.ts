@@ -3,7 +3,7 @@
 import { currentAnswers } from '@/lib/core/async/answers';
 import { progressReporter, watchProgress } from '@/lib/core/async/progress';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { cancelled, timedOut } from './errors';
 import { hostScope } from './logins';
 import { Stop } from './stop';

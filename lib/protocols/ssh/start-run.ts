@@ -1,4 +1,4 @@
-import { type LoginSlot, takeLoginSlot } from '@/lib/core/login-guard';
+import { type LoginSlot, takeLoginSlot } from '@/lib/core/access/login-guard';
 import type { ExecChannel } from './exec-channel';
 import type { Link } from './link';
 import { hostLogin, pausedError, sharesPassword, takeHostSlot } from './logins';

@@ -1,7 +1,7 @@
 // Errors of a login that works, but cannot become root or the DolphinDB user.
 
-import { AppError } from '@/lib/core/errors';
-import { errorPattern } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import type { Remedy, Text } from '@/lib/core/text';
 import { PASSWORD_EXPIRED, renewPassword } from './session-errors';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { faultInTest } from '@/lib/testing/faults';
 import { outcome } from '@/lib/testing/outcome';
 import { connectAs, fault, onHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';

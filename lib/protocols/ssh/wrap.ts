@@ -1,6 +1,6 @@
 import { quote } from '@/lib/core/commands/quote';
 import { traceShell } from '@/lib/core/commands/trace';
-import type { Lease } from '@/lib/core/lease';
+import type { Lease } from '@/lib/core/access/lease';
 import { reportActivity } from './activity';
 import { fenceLines } from './fence';
 

@@ -9,7 +9,7 @@ import { byInstallation, type Documents, outsideDirectories } from '@/lib/cluste
 import { storedDocuments } from '@/lib/cluster/permissions/stored-documents';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { configKeyOf } from '@/lib/cluster/revisions/documents';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { configFileOf, isLaunched } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';

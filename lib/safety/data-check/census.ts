@@ -9,8 +9,8 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { withoutExited } from '@/lib/cluster/rollout/exited-nodes';
 import { outagesOf, type Scan } from '@/lib/cluster/rollout/last-scan';
-import { toAppError } from '@/lib/core/errors';
-import { hasMajority } from '@/lib/core/majority';
+import { toAppError } from '@/lib/core/errors/errors';
+import { hasMajority } from '@/lib/core/topology/majority';
 import {
   databasesBeyond,
   heldCounts,

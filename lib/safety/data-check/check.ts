@@ -6,8 +6,8 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { confirmRestarts } from '@/lib/cluster/revisions/restart-marks';
 import { keepScan } from '@/lib/cluster/rollout/last-scan';
 import { nodesScannedFor } from '@/lib/cluster/rollout/round-steps';
-import { withWaivers } from '@/lib/core/cannot-tell-findings';
-import { type Finding, isQuestion } from '@/lib/core/finding';
+import { withWaivers } from '@/lib/core/findings/cannot-tell-findings';
+import { type Finding, isQuestion } from '@/lib/core/findings/finding';
 import { counted, type Text } from '@/lib/core/text';
 import { totalOf } from '@/lib/protocols/dolphindb/chunk-census';
 import { acceptedFor } from '@/lib/runs/accepted';

@@ -1,6 +1,6 @@
-import { inDoubt } from '@/lib/core/cannot-tell-findings';
-import { parseToken } from '@/lib/core/consent';
-import { asked, type Finding } from '@/lib/core/finding';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
+import { parseToken } from '@/lib/core/findings/consent';
+import { asked, type Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import {
   type ChunkCounts,

@@ -1,6 +1,6 @@
 import type { SettingDoubt } from '@/lib/cluster/revisions/confirm-settings';
-import { type Finding, unasked } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Finding, unasked } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted, type Remedy, type Text } from '@/lib/core/text';
 import { type ChunkCounts, totalOf } from '@/lib/protocols/dolphindb/chunk-census';
 import type { Failure } from './types';

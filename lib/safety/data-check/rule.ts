@@ -1,8 +1,8 @@
-import { distinctFindings } from '@/lib/core/merge-findings';
+import { distinctFindings } from '@/lib/core/findings/merge-findings';
 import type { Text } from '@/lib/core/text';
 import 'server-only';
 import { dropScan } from '@/lib/cluster/rollout/last-scan';
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Check, Hook, RunHooks } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';

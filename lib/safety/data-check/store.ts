@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Census } from './types';
 

@@ -1,4 +1,4 @@
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { ChunkCounts, SampledChunk } from '@/lib/protocols/dolphindb/chunk-census';
 
 interface Part {

@@ -2,11 +2,11 @@
 import 'server-only';
 import { runLong } from '@/lib/cluster/installations/on-host';
 import { longRunning, runCheck } from '@/lib/cluster/installations/remote';
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 import { findUses, listUses, type Question } from './find-uses';
 

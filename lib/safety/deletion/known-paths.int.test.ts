@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import * as files from '@/lib/cluster/revisions/read-files';
 import * as group from '@/lib/cluster/revisions/read-group';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import { homeOf, localCluster } from '@/lib/testing/local-cluster';

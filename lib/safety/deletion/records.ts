@@ -1,7 +1,7 @@
 // Read-only scripts whose failures cannot pass for an empty result.
 
 import { type CheckContext, execWhole, isNoRoot } from '@/lib/cluster/installations/remote';
-import { endsWithError } from '@/lib/core/system-errors';
+import { endsWithError } from '@/lib/core/errors/system-errors';
 import type { ExecOptions } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
 

@@ -11,7 +11,7 @@ import {
 } from '@/lib/core/commands/mount-table';
 import type { ServerProcess } from '@/lib/core/commands/processes';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import {
   type FileIdentity,

@@ -2,7 +2,7 @@
 import 'server-only';
 import { editSentences, overwriteFindings } from '@/lib/cluster/revisions/hand-edits';
 import { keepInRevision, noteOverwritten } from '@/lib/cluster/revisions/overwritten';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Check, RunHooksFactory } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';

@@ -5,7 +5,7 @@ import { agentRefusal } from '@/lib/cluster/rollout/refusals';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { agentFor } from '@/lib/cluster/rollout/steps';
 import type { Downtime } from '@/lib/cluster/workloads/downtimes';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 import type { ClusterState, NodeState } from '@/lib/state/types';

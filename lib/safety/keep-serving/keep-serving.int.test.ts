@@ -4,7 +4,7 @@ import { configView } from '@/lib/cluster/revisions/view';
 import { checkOperation } from '@/lib/cluster/rollout/check-operation';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { configure } from '@/lib/operations/configure/operation';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';

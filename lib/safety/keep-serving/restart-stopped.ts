@@ -11,7 +11,7 @@ import { runningOf } from '@/lib/cluster/rollout/running';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { agentFor } from '@/lib/cluster/rollout/steps';
 import { compareNode } from '@/lib/cluster/workloads/after-start';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { isWorker, namesOf } from '@/lib/core/topology/nodes';
 import { runsQueries } from '@/lib/core/topology/roles';

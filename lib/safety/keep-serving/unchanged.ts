@@ -8,7 +8,7 @@ import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { lastApplied } from '@/lib/cluster/revisions/store';
 import { afresh } from '@/lib/core/async/answers';
 import { quote } from '@/lib/core/commands/quote';
-import { parseToken } from '@/lib/core/consent';
+import { parseToken } from '@/lib/core/findings/consent';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { acceptedFor } from '@/lib/runs/accepted';
 import type { PlanStep } from '@/lib/runs/plan';

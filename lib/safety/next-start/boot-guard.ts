@@ -5,7 +5,7 @@ import { inspectionContext } from '@/lib/cluster/installations/launch/inspection
 import { launchStore } from '@/lib/cluster/installations/launch/store';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { isLaunched } from '@/lib/core/topology/roles';

@@ -1,7 +1,7 @@
 // Passes on to the nodes' units what Deck has learned of their data.
 import 'server-only';
 import { type DataRecord, dataRecords } from '@/lib/cluster/records/node-data';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { syncBootGuards } from './boot-guard';
 

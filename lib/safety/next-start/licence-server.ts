@@ -1,8 +1,8 @@
 // A running node outlives its licence server by days, but no node starts without it.
 import 'server-only';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { connectTo, parseReached } from '@/lib/inventory/hosts/probe/reach-commands';
 import { isOn, type NextStart } from './next-start';
 import type { Sources } from './sources';

@@ -4,7 +4,7 @@ import type { Contents, DataDirectory, SeenFile } from '@/lib/cluster/records/no
 import { filesIn } from '@/lib/cluster/storage/directories';
 import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { quote, quoteAll, shell } from '@/lib/core/commands/quote';
-import { errorPattern } from '@/lib/core/system-errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import { identityCommand, parseIdentity } from './identity';
 
 const LISTED = 200;

@@ -2,9 +2,9 @@
 import 'server-only';
 import { listCertificates } from '@/lib/cluster/records/certificates';
 import { confirmedIn, renewalOf } from '@/lib/cluster/records/renewals';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import type { Certificate } from '@/lib/protocols/dolphindb/tls';
 import { acceptedFor } from '@/lib/runs/accepted';

@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import * as logins from '@/lib/cluster/installations/sessions/login-session';
 import * as accounts from '@/lib/cluster/records/console-account';
 import * as status from '@/lib/cluster/rollout/status-snapshot';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import * as registry from '@/lib/runs/registry';
 import { localContext } from '@/lib/testing/local-host';
 import { nodeOf } from '@/lib/testing/operations/known';

@@ -8,7 +8,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { filesIn } from '@/lib/cluster/storage/directories';
 import { afresh } from '@/lib/core/async/answers';
-import { type AppError, isAppError, toAppError } from '@/lib/core/errors';
+import { type AppError, isAppError, toAppError } from '@/lib/core/errors/errors';
 import { databaseOf } from '@/lib/protocols/dolphindb/chunk-census';
 import { localPartitions, type Partition } from '@/lib/protocols/dolphindb/chunk-files';
 import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';

@@ -9,7 +9,7 @@ import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/n
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { reloadConfig } from '@/lib/cluster/rollout/reload-config';
 import { type Downtime, downtimesOf } from '@/lib/cluster/workloads/downtimes';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { holdsData, isLaunched } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Check, RunHooks } from '@/lib/runs/hooks';

@@ -7,7 +7,7 @@ import { fileOf, logOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { parseSpace, statSpace } from '@/lib/core/commands/disk-space';
 import { isServer, valueAfter } from '@/lib/core/commands/processes';
 import { quote, quoteAll, shell } from '@/lib/core/commands/quote';
-import { errorPattern } from '@/lib/core/system-errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import { configFileOf, isLaunched } from '@/lib/core/topology/roles';
 import { accessLines, type FileCheck, SAY } from './access';
 import type { Launch } from './launcher';

@@ -1,9 +1,9 @@
 // Says what Deck could not check of a node's next start, and why. Pure.
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { NextStart } from './next-start';
 
 const SHOWN = 10;

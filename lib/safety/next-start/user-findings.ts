@@ -2,8 +2,8 @@
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { NextStart } from './next-start';
 import type { FileFault } from './start-files';
 

@@ -1,7 +1,7 @@
 import { enginesStay } from '@/lib/cluster/backup-files/kinds';
 import { nodesOfSteps } from '@/lib/cluster/rollout/plan-position';
-import type { Finding, Question } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding, Question } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { Difference } from './difference';

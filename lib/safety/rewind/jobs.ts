@@ -4,8 +4,8 @@ import { activeJobs } from '@/lib/cluster/backup-files/lasting-work';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 /** Only nodes that answered are listed. */
 export type JobsByNode = [alias: string, ids: string[]][];

@@ -4,7 +4,7 @@ import { entriesNow } from '@/lib/cluster/backup-files/files';
 import { type BackupKind, metadataKinds } from '@/lib/cluster/backup-files/kinds';
 import type { BackupEntry, BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
 import { planHosts } from '@/lib/runs/plan-schema';

@@ -1,6 +1,6 @@
 import 'server-only';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { db } from '@/lib/platform/db/client';
 
 /** Asks for confirmation if metadata of this time may not know the password with which Deck starts the nodes. */

@@ -2,7 +2,7 @@ import 'server-only';
 import { ControllersArgs } from '@/lib/cluster/installations/args';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { runningOf } from '@/lib/cluster/rollout/running';
-import { asked, type Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/findings/finding';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';

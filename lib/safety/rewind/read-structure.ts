@@ -2,7 +2,7 @@ import 'server-only';
 import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/old-tables';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { chunksByVolume } from '@/lib/protocols/dolphindb/chunk-census';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';

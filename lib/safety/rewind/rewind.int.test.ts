@@ -5,7 +5,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setSources, sources } from '@/lib/cluster/records/sources';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import { recordedState } from '@/lib/cluster/observe/recorded';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { restartOperationFor } from '@/lib/operations/configure/restart';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';

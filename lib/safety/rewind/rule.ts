@@ -1,7 +1,7 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { refusalOf, toAppError } from '@/lib/core/errors';
-import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
+import { refusalOf, toAppError } from '@/lib/core/errors/errors';
+import { type Finding, forbids, isQuestion } from '@/lib/core/findings/finding';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import { checksBefore, type RunHooksFactory } from '@/lib/runs/hooks';

@@ -4,7 +4,7 @@ import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessi
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { groupTexts } from '@/lib/cluster/revisions/read-group';
 import { shownValue } from '@/lib/core/config/secret-values';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { holdsData } from '@/lib/core/topology/roles';
 import { entriesOf } from '@/lib/protocols/dolphindb/access-entries';
 import { accessTokens } from '@/lib/protocols/dolphindb/access-tokens';

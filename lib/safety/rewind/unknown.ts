@@ -1,4 +1,4 @@
-import { asCannotTell, isAppError } from '@/lib/core/errors';
+import { asCannotTell, isAppError } from '@/lib/core/errors/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Difference } from './difference';
 

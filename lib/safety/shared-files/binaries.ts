@@ -1,8 +1,8 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';

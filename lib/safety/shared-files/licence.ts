@@ -1,7 +1,7 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext, Put } from '@/lib/runs/action';
 import { isUsedInDeck, otherServers } from './neighbours';
 

@@ -2,8 +2,8 @@ import { realPaths } from '@/lib/cluster/backup-files/list-links';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 import { isUsedInDeck, otherServers } from './neighbours';
 

@@ -1,8 +1,8 @@
 // The confirmations for skipping a host. Each says whether its nodes still run.
 
-import type { Finding } from '@/lib/core/finding';
-import { majorityOf } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { majorityOf } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { holdsMetadata, isStandaloneNode } from '@/lib/core/topology/roles';
 import { maintained as inMaintenance } from '@/lib/state/refusals/holds';

@@ -1,7 +1,7 @@
 // How an operation goes on without hosts that Deck cannot sign in to. Pure.
 
 import { noteSkipped } from '@/lib/cluster/rollout/note-skipped';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';

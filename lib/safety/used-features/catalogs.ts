@@ -1,8 +1,8 @@
 // DolphinDB does not say whether new controllers get the catalogs, so Deck warns before and looks afterwards.
 
-import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
-import { AppError } from '@/lib/core/errors';
-import { finding } from '@/lib/core/make-finding';
+import { type CannotTell, isCannotTell } from '@/lib/core/findings/cannot-tell';
+import { AppError } from '@/lib/core/errors/errors';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';
 import { hasCatalogs } from '@/lib/protocols/dolphindb/catalogs';

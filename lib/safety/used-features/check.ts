@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { Usage } from './usage';

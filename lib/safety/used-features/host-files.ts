@@ -1,5 +1,5 @@
 // Features that need a file on each host, of which Deck has no copy.
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { changedSpec } from '@/lib/core/topology/change-nodes';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { effectiveSetting } from '@/lib/core/topology/settings';

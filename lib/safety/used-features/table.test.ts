@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { forbids, isHazard } from '@/lib/core/finding';
+import { forbids, isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { catalogsLost } from './catalogs';
 import { checksOf, featureTable } from './table';

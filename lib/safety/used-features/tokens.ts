@@ -1,8 +1,8 @@
 // DolphinDB's access tokens live only in the controllers' metadata. See https://docs.dolphindb.cn/en/Functions/c/createAccessToken.html
 
-import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type CannotTell, isCannotTell } from '@/lib/core/findings/cannot-tell';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { joinTexts, type Remedy, type Text, targetsOf } from '@/lib/core/text';
 import type { AccessToken } from '@/lib/protocols/dolphindb/access-tokens';
 import { ACCESS_TOKENS } from '@/lib/protocols/dolphindb/account-capabilities';

@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { Setting } from '@/lib/cluster/revisions/named-files';
 import type { Workload } from '@/lib/cluster/workloads/types';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 
 /** Compares the stream directories of a running node with those of its next start. Pure. */
 export function directoryFindings({ node, directories = {} }: Workload, settings: Setting[]): Finding[] {

@@ -7,10 +7,10 @@ import { SCRIPTS } from '@/lib/cluster/plugins/view';
 import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import type { ConfigView } from '@/lib/cluster/revisions/types';
-import type { CannotTell } from '@/lib/core/cannot-tell';
-import { asCannotTell } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
+import { asCannotTell } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { tokensOf } from '@/lib/inventory/plugins/script-loads';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 

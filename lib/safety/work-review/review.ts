@@ -9,7 +9,7 @@ import { itemsOf } from '@/lib/cluster/workloads/items';
 import { groupsOf, planQuorumFindings } from '@/lib/cluster/workloads/quorum';
 import { readBeforeStop } from '@/lib/cluster/workloads/read';
 import type { Workload } from '@/lib/cluster/workloads/types';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Plan } from '@/lib/runs/plan';
 import type { ReviewContext } from '@/lib/runs/review-context';
 import { directoryFindings } from './directory-findings';

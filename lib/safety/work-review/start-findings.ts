@@ -3,8 +3,8 @@
 import { isCalled, listOf, type PluginState, statesOf } from '@/lib/cluster/plugins/states';
 import type { NodePlugins } from '@/lib/cluster/plugins/view';
 import type { Workload } from '@/lib/cluster/workloads/types';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { fitsServer } from '@/lib/inventory/plugins/description';
 import type { LoadedPlugin } from '@/lib/protocols/dolphindb/plugins';
 

@@ -1,5 +1,5 @@
 // Hosts that have, or may have, another address.
-import { isNoResponse } from '@/lib/core/host-failures';
+import { isNoResponse } from '@/lib/core/errors/host-failures';
 import type { NextStep, Step, Task } from '../answers';
 import { listIn } from '../scope';
 import type { ClusterState, HostState } from '../types';

@@ -1,4 +1,4 @@
-import { givenName } from '@/lib/core/host-label';
+import { givenName } from '@/lib/core/names/host-label';
 import type { Text } from '@/lib/core/text';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { Step } from '../answers';

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { refusalsOf, resumeRefusals } from '../allowed';
 import type { NextStep, Resources, Step, StepAction, Task } from '../answers';
 import type { ClusterState, HostState, NodeState } from '../types';

@@ -1,5 +1,5 @@
 // Operations that stopped partway: finish them if possible, and otherwise undo or close them.
-import { isHostFailure, isNoResponse } from '@/lib/core/host-failures';
+import { isHostFailure, isNoResponse } from '@/lib/core/errors/host-failures';
 import type { Text } from '@/lib/core/text';
 import type { Step } from '../answers';
 import { canElect, goneHosts, hostsWith, isMetadataLost, stalled, unstartable } from '../faults';

@@ -1,6 +1,6 @@
 // Refusals that follow from what was observed: hosts that Deck cannot use, and a missing leader.
-import type { Finding } from '@/lib/core/finding';
-import { hasMajority } from '@/lib/core/majority';
+import type { Finding } from '@/lib/core/findings/finding';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { rowOf } from '../operation-table';

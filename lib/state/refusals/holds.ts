@@ -1,5 +1,5 @@
 // Refusals that follow from Deck's own records: unfinished operations and hosts in maintenance.
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { rowOf } from '../operation-table';
 import { isKeptDown, listIn, type Request, scopeOf } from '../scope';

@@ -1,6 +1,6 @@
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { declareOrWait } from '@/lib/core/topology/change-nodes-gone';
 import { capabilitiesOf, type LayoutCapabilities } from '@/lib/core/topology/roles';
 import { rowOf } from '../operation-table';

@@ -1,7 +1,7 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import type { Finding } from '@/lib/core/finding';
-import { hasMajority } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { hasMajority } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { isKeptDown, isOutOfReach } from '../scope';

@@ -1,6 +1,6 @@
 // Why an unfinished operation keeps others out, and the words for its ways out.
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { RemedyTarget } from '@/lib/core/remedies/target';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { UnfinishedKind } from '@/lib/state/operation-table';

@@ -3,7 +3,7 @@ import { listedOrAsked } from '@/lib/cluster/installations/sessions/leader';
 import { poll } from '@/lib/cluster/installations/wait';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type CannotTell, cannotTellOf, unclearReply } from '@/lib/core/cannot-tell';
+import { type CannotTell, cannotTellOf, unclearReply } from '@/lib/core/findings/cannot-tell';
 import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

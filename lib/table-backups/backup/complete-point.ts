@@ -2,7 +2,7 @@ import 'server-only';
 import { closeAfter } from '@/lib/core/async/closing';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { differingHostTime } from '@/lib/inventory/hosts/clocks';
 import { about, writeAudit } from '@/lib/platform/audit/write';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { posix } from 'node:path';
-import { isAppError } from '@/lib/core/errors';
-import { isSshFailure } from '@/lib/core/host-failures';
+import { isAppError } from '@/lib/core/errors/errors';
+import { isSshFailure } from '@/lib/core/errors/host-failures';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Directory } from '@/lib/table-backups/restore-points/directory';

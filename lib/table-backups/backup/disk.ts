@@ -2,10 +2,10 @@ import { CHECK_MS, hostOf, longRunning } from '@/lib/cluster/installations/remot
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { parseDisk, statDisk } from '@/lib/core/commands/disk-space';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
-import { isSshFailure } from '@/lib/core/host-failures';
-import { mentionsError } from '@/lib/core/system-errors';
+import { isSshFailure } from '@/lib/core/errors/host-failures';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
 import type { NewRestorePoint } from './args';

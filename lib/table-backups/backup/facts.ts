@@ -2,7 +2,7 @@ import 'server-only';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';

@@ -4,7 +4,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

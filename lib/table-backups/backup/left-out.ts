@@ -1,6 +1,6 @@
 import 'server-only';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { stepLeftOut } from '@/lib/runs/left-out';
 import { readWhole } from '@/lib/table-backups/restore-points/files';

@@ -1,5 +1,5 @@
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Action } from '@/lib/runs/action';
 import { databaseFolder, workDir } from '@/lib/table-backups/restore-points/layout';
 import { mountFindings } from '@/lib/table-backups/restore-points/mounted';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unclearReply } from '@/lib/core/cannot-tell';
+import { unclearReply } from '@/lib/core/findings/cannot-tell';
 import { type Final, proveTable } from './proof';
 import type { TableShape } from './work-state';
 

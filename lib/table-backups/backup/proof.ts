@@ -1,5 +1,5 @@
 // Compares a backup with what the cluster had. Each comparison ends in yes, no or "cannot tell".
-import { type CannotTell, unclearReply } from '@/lib/core/cannot-tell';
+import { type CannotTell, unclearReply } from '@/lib/core/findings/cannot-tell';
 import type { BackedUpChunk } from '@/lib/protocols/dolphindb/table-backups';
 import type { TableShape, WorkState } from './work-state';
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import * as leader from '@/lib/cluster/installations/sessions/leader';
 import * as records from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import * as snapshot from '@/lib/operations/replicas/health/snapshot';
 import { db } from '@/lib/platform/db/client';
 import * as replicas from '@/lib/protocols/dolphindb/replicas';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { db } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import type { Rule } from '@/e2e/simulator/surprise-rule';
 import { checkCompatibility, storedRehearsal, updateRehearsal } from '@/lib/cluster/compatibility/check';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';

@@ -5,7 +5,7 @@ import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { ASK, NODES_AT_ONCE, withAccount } from '@/lib/cluster/workloads/read';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { serverGroups } from '@/lib/protocols/dolphindb/accounts';
 import { catalogNames } from '@/lib/protocols/dolphindb/catalogs';

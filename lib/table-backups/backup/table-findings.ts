@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import type { ServerFacts } from './facts';
 import { some } from './names';

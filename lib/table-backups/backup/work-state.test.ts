@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { unclearReply } from '@/lib/core/cannot-tell';
+import { unclearReply } from '@/lib/core/findings/cannot-tell';
 import { readWorkState } from './work-state';
 
 const readWhole = vi.hoisted(() => vi.fn());

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { declareOrWait } from '@/lib/core/topology/change-nodes-gone';
 import { nodeDirectoriesOn, reservedDirectory } from '@/lib/table-backups/offsite/fetch-directory';
 import { directoryRule, isBackupDirectory } from '@/lib/table-backups/offsite-storage/check-location';

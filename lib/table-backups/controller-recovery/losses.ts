@@ -2,8 +2,8 @@
 
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { joined } from '@/lib/cluster/workloads/words';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { counted } from '@/lib/core/text';
 import { placementsOf } from '@/lib/core/topology/replicas';

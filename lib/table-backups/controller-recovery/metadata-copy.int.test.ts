@@ -3,7 +3,7 @@ import { appendFileSync, chmodSync, cpSync, existsSync, readFileSync, rmSync } f
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { entriesNow } from '@/lib/cluster/backup-files/files';
 import { quote } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import * as backups from '@/lib/operations/metadata-backup/store';
 import * as observations from '@/lib/runs/observations';
 import { put } from '@/lib/testing/local-cluster';

@@ -8,7 +8,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import * as revisions from '@/lib/cluster/revisions/store';
 import * as peers from '@/lib/cluster/observe/peers';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as targets from '@/lib/inventory/hosts/target';
 import * as options from '@/lib/operations/deploy/options/deployed';

@@ -1,6 +1,6 @@
 // The catalog names, retention policies, jobs and users of a recovery. Pure.
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { PlanStage } from '@/lib/runs/plan';
 import { attachStages } from '@/lib/table-backups/restore/surroundings/attach';
 import { expiryFindings } from '@/lib/table-backups/restore/surroundings/expiry';

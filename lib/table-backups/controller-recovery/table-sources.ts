@@ -1,4 +1,4 @@
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasCatalogs } from '@/lib/protocols/dolphindb/catalogs';

@@ -6,7 +6,7 @@ import type { JoiningAccount } from '@/lib/cluster/installations/sessions/confir
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { PreparedHost } from '@/lib/operations/deploy/options/stages';
 import type { Case } from '@/lib/operations/operation';
 import type { Reinstall } from '@/lib/operations/rebuild/reinstall-facts';

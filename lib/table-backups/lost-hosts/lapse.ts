@@ -2,7 +2,7 @@
 import 'server-only';
 import { clustersWithLostHosts, declaredLostOf, forgetLost } from '@/lib/cluster/records/lost-hosts';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { observedState } from '@/lib/monitoring/last-known/observed';

@@ -2,7 +2,7 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { declaredLostOf } from '@/lib/cluster/records/lost-hosts';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/observe/fresh';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { rebuilt } from '@/lib/core/topology/migrations';
 import { requireUnseen } from '@/lib/operations/scaling/presence';

@@ -1,7 +1,7 @@
 // What follows from the loss of some hosts, and what is lost with them. Pure.
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import { losesMajority } from '@/lib/core/topology/change-nodes-gone';
 import { holdsData } from '@/lib/core/topology/roles';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { peerFindings, presenceOf } from '@/lib/operations/scaling/presence';
 import { gatherReinstall } from '@/lib/operations/rebuild/reinstall-facts';
 import { stillRunning } from '@/lib/table-backups/controller-recovery/former-nodes';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Access, requireOn } from '@/lib/core/access';
-import { isAppError, messageAndRemedy } from '@/lib/core/errors';
+import { type Access, requireOn } from '@/lib/core/access/access';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { functionViews } from '@/lib/protocols/dolphindb/plugins';

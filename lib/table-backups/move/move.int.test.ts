@@ -1,6 +1,6 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Access, fullAccess } from '@/lib/core/access';
+import { type Access, fullAccess } from '@/lib/core/access/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { handleApi } from '@/lib/api/handle';

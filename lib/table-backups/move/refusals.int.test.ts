@@ -4,7 +4,7 @@ import * as login from '@/lib/cluster/installations/sessions/login-session';
 import * as sessions from '@/lib/cluster/installations/sessions/with-session';
 import * as account from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { db } from '@/lib/platform/db/client';

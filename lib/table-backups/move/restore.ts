@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
+import { AppError } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { sameRunsAs } from '@/lib/runs/declaration';

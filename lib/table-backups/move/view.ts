@@ -1,6 +1,6 @@
 import 'server-only';
 import { clientNodes } from '@/lib/cluster/records/client-nodes';
-import { type Access, can, visibleClusters } from '@/lib/core/access';
+import { type Access, can, visibleClusters } from '@/lib/core/access/access';
 import { capabilitiesOf, holdsData } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';

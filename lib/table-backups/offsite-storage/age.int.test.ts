@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { localHost } from '@/lib/testing/local-host';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import { newAgeKey, parseAgeKey } from './age-key';

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { canBeOwn } from '@/lib/cluster/records/layout';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { Location } from './schemas';
 

@@ -1,6 +1,6 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -1,4 +1,4 @@
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import type { PointFile } from '@/lib/table-backups/restore-points/manifest';
 
 export const hasCode = (error: unknown, ...codes: string[]): error is AppError =>

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '@/e2e/support/free-port';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { db } from '@/lib/platform/db/client';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Policy } from '@/lib/table-backups/restore-points/store';

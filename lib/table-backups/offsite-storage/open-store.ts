@@ -1,6 +1,6 @@
 import 'server-only';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { refusalOf } from '@/lib/core/errors';
+import { refusalOf } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { targetFor } from '@/lib/inventory/hosts/target';

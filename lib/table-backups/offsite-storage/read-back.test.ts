@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import * as hosts from '@/lib/inventory/hosts/target';
 import * as ssh from '@/lib/protocols/ssh/connect';
 import * as identity from '@/lib/table-backups/restore-points/identity';

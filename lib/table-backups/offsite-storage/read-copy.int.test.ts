@@ -2,7 +2,7 @@
 import { appendFileSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { fakeS3 } from '@/lib/testing/fake-s3';
 import { localHost } from '@/lib/testing/local-host';
 import { writePoint } from '@/lib/testing/restore-point-files';

@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { FILE_LIST, MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import {
   damagedPoint,

@@ -1,7 +1,7 @@
 import 'server-only';
 import { posix } from 'node:path';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { db } from '@/lib/platform/db/client';
 import type { OffsiteCopy } from '@/lib/platform/db/generated/client';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { fakeS3 } from '@/lib/testing/fake-s3';
 import { S3Client } from './s3-client';
 import type { S3Location } from './schemas';

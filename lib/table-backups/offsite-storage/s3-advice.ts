@@ -1,6 +1,6 @@
-import { AppError } from '@/lib/core/errors';
-import { NOTE } from '@/lib/core/fixed-notes';
-import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/symptoms';
+import { AppError } from '@/lib/core/errors/errors';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
+import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/errors/symptoms';
 
 /** With the bucket in the host name, the storage needs a wildcard in DNS and in its certificate. */
 const bucketInName: Symptom = [

@@ -4,12 +4,12 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsV4Signer } from 'aws4fetch';
 import type { Dispatcher } from 'undici';
-import { type AppError, isAppError } from '@/lib/core/errors';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import { outbound } from '@/lib/core/http/outbound';
 import { proxyNote } from '@/lib/core/http/proxy-variable';
-import { sha256 } from '@/lib/core/sha256';
-import { failureText } from '@/lib/core/symptoms';
+import { sha256 } from '@/lib/core/hashes/sha256';
+import { failureText } from '@/lib/core/errors/symptoms';
 import { damagedPoint } from '@/lib/table-backups/restore-points/manifest';
 import {
   archived,

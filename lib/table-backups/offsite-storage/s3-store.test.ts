@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { fakeS3, s3Error } from '@/lib/testing/fake-s3';
 import { localHost } from '@/lib/testing/local-host';
 import { writePoint } from '@/lib/testing/restore-point-files';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/display-name';
+import { DisplayName } from '@/lib/core/names/display-name';
 
 const Text = z.string().trim();
 

@@ -1,5 +1,5 @@
 import 'server-only';
-import { isFuture, latestCredible } from '@/lib/core/clock';
+import { isFuture, latestCredible } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { damagedPoint, type PointFile } from '@/lib/table-backups/restore-points/manifest';
 
 export type Content = AsyncIterable<Buffer>;

@@ -1,6 +1,6 @@
 import 'server-only';
-import { changeLock } from '@/lib/core/change-lock';
-import { AppError } from '@/lib/core/errors';
+import { changeLock } from '@/lib/core/access/change-lock';
+import { AppError } from '@/lib/core/errors/errors';
 import { db, type Tx } from '@/lib/platform/db/client';
 
 const policiesUsing = (client: Tx, targetId: string) =>

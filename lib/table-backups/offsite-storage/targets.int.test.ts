@@ -4,7 +4,7 @@ import { approveRequest } from '@/lib/change-control/decide';
 import { impactOf } from '@/lib/change-control/impact';
 import { examineIntent } from '@/lib/change-control/intent';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { fullAccess } from '@/lib/core/access';
+import { fullAccess } from '@/lib/core/access/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { examineWhole } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';

@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { CheckedFiles, objectsOf } from './checked-files';
 import { isUnreadable, notVerified } from './errors';
 import { copiesIn, fileListPath, filesDir, manifestPath, pointsDir } from './layout';

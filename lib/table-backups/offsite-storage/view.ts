@@ -1,7 +1,7 @@
 import 'server-only';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Access, visibleClusters } from '@/lib/core/access';
+import { type Access, visibleClusters } from '@/lib/core/access/access';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { troubledTargets } from '@/lib/table-backups/restore-points/directories';

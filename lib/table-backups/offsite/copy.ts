@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { harmless } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';

@@ -3,9 +3,9 @@ import { type Remote, realPaths } from '@/lib/cluster/backup-files/list-links';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { newestApplied } from '@/lib/cluster/revisions/store';
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { writtenIn } from '@/lib/operations/metadata-backup/items';
 import { db } from '@/lib/platform/db/client';
 

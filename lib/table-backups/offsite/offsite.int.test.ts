@@ -2,7 +2,7 @@
 
 import { mkdtempSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';

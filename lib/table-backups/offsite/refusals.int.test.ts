@@ -1,9 +1,9 @@
 // @needs hosts=0
 import { existsSync, rmSync } from 'node:fs';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
-import { sha256 } from '@/lib/core/sha256';
+import { AppError } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as targets from '@/lib/inventory/hosts/target';
 import { db } from '@/lib/platform/db/client';

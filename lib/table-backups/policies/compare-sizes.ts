@@ -1,6 +1,6 @@
 import 'server-only';
 import pMap from 'p-map';
-import { digestOf } from '@/lib/core/digest';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';

@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { dataPath } from '@/lib/core/env';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { claimDirectory, reviewDirectory } from '@/lib/table-backups/restore-points/identity';
 import { IDENTITY_FILE } from '@/lib/table-backups/restore-points/layout';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import type { DrillReport } from '@/lib/table-backups/restore/drill-report';
 import type { Policy } from '@/lib/table-backups/restore-points/store';

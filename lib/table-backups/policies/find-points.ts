@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { destroyedIds } from '@/lib/cluster/records/queries';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

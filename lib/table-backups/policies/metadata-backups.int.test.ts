@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { scheduleState } from '@/lib/operations/metadata-backup/schedule-state';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { startFailureOf } from '@/lib/operations/metadata-backup/start-failures';

@@ -1,7 +1,7 @@
 // Follows restore points whose disk has moved to another path or host.
 import 'server-only';
 import { posix } from 'node:path';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';

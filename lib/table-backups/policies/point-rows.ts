@@ -1,5 +1,5 @@
 import 'server-only';
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import {

@@ -2,7 +2,7 @@
 // What the table backups' background work leaves alone after a restore of Deck.
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { updateRehearsal } from '@/lib/cluster/compatibility/check';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as dataNodes from '@/lib/operations/replicas/health/unseen-nodes';
 import { db } from '@/lib/platform/db/client';

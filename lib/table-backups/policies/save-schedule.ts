@@ -5,7 +5,7 @@ import { kindWords } from '@/lib/cluster/backup-files/kinds';
 import { candidatesOf, pathSettings } from '@/lib/cluster/backup-files/server-items';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { provideDirectory } from '@/lib/operations/deploy/options/deployed';
 import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';

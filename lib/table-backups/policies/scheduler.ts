@@ -1,5 +1,5 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';

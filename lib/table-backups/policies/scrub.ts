@@ -1,6 +1,6 @@
 import 'server-only';
 import { destroyedIds } from '@/lib/cluster/records/queries';
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Access } from '@/lib/core/access';
-import { AppError } from '@/lib/core/errors';
+import type { Access } from '@/lib/core/access/access';
+import { AppError } from '@/lib/core/errors/errors';
 import { requireReach } from '@/lib/operations/review/reach';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

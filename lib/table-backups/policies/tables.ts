@@ -1,4 +1,4 @@
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import { type Condition, conditionOf, type Damage } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import type { KnownDatabase } from './known-databases';

@@ -1,6 +1,6 @@
 // How every scheduled backup, copy and drill waits, starts and is retried.
 import 'server-only';
-import { type AppError, isAppError, toAppError } from '@/lib/core/errors';
+import { type AppError, isAppError, toAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';

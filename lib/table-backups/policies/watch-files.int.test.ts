@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { db } from '@/lib/platform/db/client';
 import { uploadCopy } from '@/lib/table-backups/offsite/copy-actions';
 import { summaryOf } from '@/lib/table-backups/offsite-storage/copies';

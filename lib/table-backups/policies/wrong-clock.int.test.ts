@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readFacts } from '@/lib/alerts/facts';
 import { pruneAlerts } from '@/lib/alerts/incidents/store';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { createDueReports } from '@/lib/health/reports/create';
 import { saveReportSchedule, scheduleOf } from '@/lib/health/reports/schedule';

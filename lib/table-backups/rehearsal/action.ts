@@ -18,7 +18,7 @@ import {
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { oneLine } from '@/lib/core/commands/quote';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { version } from '@/lib/protocols/dolphindb/nodes';

@@ -5,7 +5,7 @@ import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { shell } from '@/lib/core/commands/quote';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';

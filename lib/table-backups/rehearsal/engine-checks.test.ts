@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import * as scratch from '@/lib/protocols/dolphindb/scratch-tables';
 import * as work from '@/lib/table-backups/backup/work-state';
 import * as select from '@/lib/table-backups/restore/select';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
-import { REPLACED_TABLE } from '@/lib/core/restore-names';
+import { isAppError } from '@/lib/core/errors/errors';
+import { REPLACED_TABLE } from '@/lib/core/names/restore-names';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import {
   addNote,

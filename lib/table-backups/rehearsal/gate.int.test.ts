@@ -5,7 +5,7 @@ import type { Check, RehearsalResult, RestoreKind } from '@/lib/cluster/compatib
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { storeCluster } from '@/lib/testing/rows';
 import { withDatabase } from '@/lib/testing/runs/with-database';

@@ -6,8 +6,8 @@ import {
   type RehearsalResult,
   type RestoreKind,
 } from '@/lib/cluster/compatibility/rehearsal';
-import { type Finding, isQuestion } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { type Finding, isQuestion } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Prerequisites } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { appendRows, createByText } from '@/lib/protocols/dolphindb/scratch-tables';
 import type { TableName } from '@/lib/protocols/dolphindb/tables';
 import { partitionsIn } from '@/lib/table-backups/restore/select';

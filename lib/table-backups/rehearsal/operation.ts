@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Operation } from '@/lib/operations/operation';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { unseenNodeFindings, unseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';

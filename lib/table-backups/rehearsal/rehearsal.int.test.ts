@@ -3,7 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { checkCompatibility, storedRehearsal, updateRehearsal } from '@/lib/cluster/compatibility/check';
 import { reportFile } from '@/lib/cluster/compatibility/download';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';

@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { json } from '@/lib/runs/store';
 import { statusOf } from './evidence';
 import { parseManifest, summarise } from './manifest';

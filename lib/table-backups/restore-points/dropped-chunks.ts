@@ -1,6 +1,6 @@
 // The chunks that reviewed drops have deleted. Backups do not take their absence for a loss.
 import 'server-only';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import { saveObservation } from '@/lib/runs/observations';

@@ -1,4 +1,4 @@
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import type { DatabaseSummary } from './manifest';
 
 /** "Verified" expires when a file of the restore point or off-site copy has not been read for this long. */

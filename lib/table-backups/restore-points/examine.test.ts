@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isAbsent, noticingDamage } from './examine';
 import { damagedFiles } from './files';
 

@@ -3,10 +3,10 @@
 import 'server-only';
 import { posix } from 'node:path';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
-import { errorEnding } from '@/lib/core/system-errors';
+import { errorEnding } from '@/lib/core/errors/system-errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';

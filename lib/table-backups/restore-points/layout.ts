@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 
 /*
  * DIRECTORY/IDENTITY_FILE a random id, which tells the disk from an empty mount point

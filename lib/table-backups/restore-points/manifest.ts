@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AppError, type ErrorFacts } from '@/lib/core/errors';
+import { AppError, type ErrorFacts } from '@/lib/core/errors/errors';
 import { faultyPaths } from '@/lib/core/input/problems';
 import { PartitionLevel } from '@/lib/protocols/dolphindb/partition-scheme';
 import { RetentionPolicy } from '@/lib/protocols/dolphindb/retention';

@@ -2,8 +2,8 @@
 import { posix } from 'node:path';
 import { hostPathOf, isLasting, type Mount, mountOf } from '@/lib/cluster/installations/containers/mounts';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import { isMountable, mountablePath } from '@/lib/core/topology/mountable';
 import { defaultDirectory } from './layout';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as processes from '@/lib/cluster/installations/process/processes';
 import * as login from '@/lib/cluster/installations/sessions/login-session';
 import * as account from '@/lib/cluster/records/console-account';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import * as serverJobs from '@/lib/protocols/dolphindb/server-jobs';
 import * as tableBackups from '@/lib/protocols/dolphindb/table-backups';

@@ -4,8 +4,8 @@ import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, type ErrorFacts, isAppError } from '@/lib/core/errors';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError, type ErrorFacts, isAppError } from '@/lib/core/errors/errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { cancelJob } from '@/lib/protocols/dolphindb/activity';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';

@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import * as flush from '@/lib/core/commands/flush';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import * as checkHosts from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
-import { isFuture } from '@/lib/core/clock';
+import { isFuture } from '@/lib/core/time/clock';
 import { intlZone } from '@/lib/core/format/offset-zone';
-import { newestPerPeriod } from '@/lib/core/periods';
+import { newestPerPeriod } from '@/lib/core/time/periods';
 import { type Damage, whyUnverified } from './evidence';
 import type { DatabaseSummary } from './manifest';
 import { rowLosses } from './row-loss';

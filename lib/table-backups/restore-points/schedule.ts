@@ -1,5 +1,5 @@
 import { Cron } from 'croner';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import { intlZone } from '@/lib/core/format/offset-zone';
 import type { Text } from '@/lib/core/text';
 

@@ -4,7 +4,7 @@ import { CHECK_MS, execWhole, linesOf } from '@/lib/cluster/installations/remote
 import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { visible } from '@/lib/core/show';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import type { BackupPolicy, RestorePoint } from '@/lib/platform/db/generated/client';

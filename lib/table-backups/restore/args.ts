@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { NodeArgs } from '@/lib/cluster/records/node';
-import { DRILL_DATABASE, REPLACED_TABLE, STAGING_TABLE } from '@/lib/core/restore-names';
+import { DRILL_DATABASE, REPLACED_TABLE, STAGING_TABLE } from '@/lib/core/names/restore-names';
 
 const Staging = z.string().regex(STAGING_TABLE);
 const Replaced = z.string().regex(REPLACED_TABLE);

@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Access, visibleClusters } from '@/lib/core/access';
+import { type Access, visibleClusters } from '@/lib/core/access/access';
 import { holdsData } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as controllers from '@/lib/cluster/installations/sessions/controllers';
 import * as records from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { localContext } from '@/lib/testing/local-host';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { outcome } from '@/lib/testing/outcome';

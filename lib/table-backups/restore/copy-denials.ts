@@ -3,7 +3,7 @@ import 'server-only';
 import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { accessEntries } from '@/lib/protocols/dolphindb/access-entries';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -1,8 +1,8 @@
 import { closeAfter } from '@/lib/core/async/closing';
-import { callAndReply } from '@/lib/core/cannot-tell';
+import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
-import { toAppError } from '@/lib/core/errors';
-import { isDrillDatabase } from '@/lib/core/restore-names';
+import { toAppError } from '@/lib/core/errors/errors';
+import { isDrillDatabase } from '@/lib/core/names/restore-names';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { ifUntold } from '@/lib/protocols/dolphindb/if-untold';
 import { dropDatabase } from '@/lib/protocols/dolphindb/table-restore';

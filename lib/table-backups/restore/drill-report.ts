@@ -1,5 +1,5 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/clock';
+import { latestCredible } from '@/lib/core/time/clock';
 import type { Remedy, Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { RestorePoint } from '@/lib/platform/db/generated/client';

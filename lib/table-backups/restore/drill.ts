@@ -1,7 +1,7 @@
 import 'server-only';
 import { formatDuration } from '@/lib/core/format/units';
-import { finding } from '@/lib/core/make-finding';
-import { drillDatabase, workspaceIn } from '@/lib/core/restore-names';
+import { finding } from '@/lib/core/findings/make-finding';
+import { drillDatabase, workspaceIn } from '@/lib/core/names/restore-names';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { harmless } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';

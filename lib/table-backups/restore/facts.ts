@@ -1,7 +1,7 @@
 import 'server-only';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { isStagingTable } from '@/lib/core/restore-names';
+import { isStagingTable } from '@/lib/core/names/restore-names';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { accessEntries } from '@/lib/protocols/dolphindb/access-entries';
 import { readEach } from '@/lib/protocols/dolphindb/batches';

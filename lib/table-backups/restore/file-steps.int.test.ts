@@ -9,7 +9,7 @@ import * as account from '@/lib/cluster/records/console-account';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import * as flush from '@/lib/core/commands/flush';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as checkHosts from '@/lib/inventory/hosts/check-hosts';
 import * as snapshot from '@/lib/operations/replicas/health/snapshot';

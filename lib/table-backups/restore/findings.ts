@@ -1,7 +1,7 @@
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/make-finding';
-import { isDrillDatabase, isStagingTable } from '@/lib/core/restore-names';
+import { finding } from '@/lib/core/findings/make-finding';
+import { isDrillDatabase, isStagingTable } from '@/lib/core/names/restore-names';
 import { counted } from '@/lib/core/text';
 import type { Case } from '@/lib/operations/operation';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';

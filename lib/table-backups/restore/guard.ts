@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { isReplicated } from '@/lib/protocols/dolphindb/table-restore';

@@ -5,7 +5,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { ledOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { begin, review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';

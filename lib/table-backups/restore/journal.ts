@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { REPLACED_TABLE } from '@/lib/core/restore-names';
+import { REPLACED_TABLE } from '@/lib/core/names/restore-names';
 import type { ActionContext } from '@/lib/runs/action';
 import { readWhole } from '@/lib/table-backups/restore-points/files';
 import type { WorkspaceArgs } from './args';

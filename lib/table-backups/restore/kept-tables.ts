@@ -2,13 +2,13 @@ import 'server-only';
 import { z } from 'zod';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { digestOf } from '@/lib/core/digest';
-import type { Finding } from '@/lib/core/finding';
+import { digestOf } from '@/lib/core/hashes/digest';
+import type { Finding } from '@/lib/core/findings/finding';
 import { grouped } from '@/lib/core/format/exact';
 import { databaseRule } from '@/lib/core/input/patterns';
 import { expecting } from '@/lib/core/input/rule';
-import { finding } from '@/lib/core/make-finding';
-import { isKeptTable, isStagingTable, originalName } from '@/lib/core/restore-names';
+import { finding } from '@/lib/core/findings/make-finding';
+import { isKeptTable, isStagingTable, originalName } from '@/lib/core/names/restore-names';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import {

@@ -1,8 +1,8 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as flush from '@/lib/core/commands/flush';
-import { AppError } from '@/lib/core/errors';
-import { isHazard } from '@/lib/core/finding';
+import { AppError } from '@/lib/core/errors/errors';
+import { isHazard } from '@/lib/core/findings/finding';
 import * as tableRestore from '@/lib/protocols/dolphindb/table-restore';
 import * as accepted from '@/lib/runs/accepted';
 import { NodeLink } from '@/lib/table-backups/restore-points/node-job';

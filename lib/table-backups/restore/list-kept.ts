@@ -1,9 +1,9 @@
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { noDataNode } from '@/lib/cluster/time-partitions/read';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
-import { keptAt, originalName } from '@/lib/core/restore-names';
+import { keptAt, originalName } from '@/lib/core/names/restore-names';
 import { onDataNodes, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

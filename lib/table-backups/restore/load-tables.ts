@@ -1,8 +1,8 @@
 import { closeAfter } from '@/lib/core/async/closing';
-import { callAndReply, cannotTellOf } from '@/lib/core/cannot-tell';
+import { callAndReply, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
-import { originalName } from '@/lib/core/restore-names';
+import { isAppError } from '@/lib/core/errors/errors';
+import { originalName } from '@/lib/core/names/restore-names';
 import { counted } from '@/lib/core/text';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -1,6 +1,6 @@
 // What a server's move left in the cluster, so that repeating it notices the cluster's own writes.
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import type { TableName } from '@/lib/protocols/dolphindb/tables';
 import type { ActionContext } from '@/lib/runs/action';

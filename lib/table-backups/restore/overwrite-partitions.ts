@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { restorePartitionCall } from '@/lib/protocols/dolphindb/table-restore';
 import { certainState, requireUnreplicated } from './guard';
 import { checkCopies, mayOverwrite, type PartitionWork, saveChanged } from './save-partitions';

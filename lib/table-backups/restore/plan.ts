@@ -1,6 +1,6 @@
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { groupBy } from '@/lib/core/group-by';
-import { replacedName, stagingName, workspaceIn } from '@/lib/core/restore-names';
+import { replacedName, stagingName, workspaceIn } from '@/lib/core/names/restore-names';
 import type { Text } from '@/lib/core/text';
 import { formatArgument } from '@/lib/protocols/dolphindb/settings-format';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';

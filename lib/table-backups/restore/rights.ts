@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import { listed as listedLines } from '@/lib/safety/used-features/check';
 import { lineOf } from '@/lib/workspace/accounts/access-changes';

@@ -1,6 +1,6 @@
 import { longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { replacedName } from '@/lib/core/restore-names';
+import { replacedName } from '@/lib/core/names/restore-names';
 import { counted } from '@/lib/core/text';
 import {
   dropTable,

@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { PartitionLevel } from '@/lib/protocols/dolphindb/partition-scheme';
 import type { DatabaseFacts } from '@/lib/protocols/dolphindb/table-restore';
 import type { ManifestTable } from '@/lib/table-backups/restore-points/manifest';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replacedName, stagingName, workspaceIn } from '@/lib/core/restore-names';
+import { replacedName, stagingName, workspaceIn } from '@/lib/core/names/restore-names';
 import type { Manifest, ManifestTable } from '@/lib/table-backups/restore-points/manifest';
 import { DropArgs, WorkspaceArgs } from './args';
 import { filesOfPart, matchPartitions } from './select';

@@ -8,7 +8,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { closeAfter } from '@/lib/core/async/closing';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { type UnseenNodes, unseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { db } from '@/lib/platform/db/client';

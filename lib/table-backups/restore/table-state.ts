@@ -1,8 +1,8 @@
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { groupBy } from '@/lib/core/group-by';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { listedDataNodes } from '@/lib/operations/replicas/health/data-nodes';
 import { onDataNodes, onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import type { UnseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';

@@ -1,4 +1,4 @@
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { keepsEveryRow } from '@/lib/protocols/dolphindb/table-restore';

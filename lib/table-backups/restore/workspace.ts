@@ -1,9 +1,9 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
-import { mentionsError } from '@/lib/core/system-errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { copyTree } from '@/lib/protocols/ssh/copy-tree';
 import type { Action, ActionContext, Needs } from '@/lib/runs/action';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';

@@ -1,8 +1,8 @@
 // DolphinDB takes no lock while it overwrites a partition, so Deck watches the table's version for writers.
 import { setTimeout as delay } from 'node:timers/promises';
-import { isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { isAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { TableName } from '@/lib/protocols/dolphindb/tables';
 import type { ActionContext } from '@/lib/runs/action';
 import { requireAccepted } from '@/lib/runs/rules';

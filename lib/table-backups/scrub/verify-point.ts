@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { isAppError, refusalOf } from '@/lib/core/errors';
+import { isAppError, refusalOf } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { counted } from '@/lib/core/text';
 import type { Operation } from '@/lib/operations/operation';

@@ -1,4 +1,4 @@
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { createToken } from '@/lib/identity/tokens/tokens';
 

@@ -1,4 +1,4 @@
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { type AnyRequest, paramsIn } from '@/lib/api/request';
 import { fieldsOf } from './probe';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Operation } from '@/lib/operations/operation';
 import { to } from '@/lib/runs/result';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';

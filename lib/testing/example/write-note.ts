@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { readText, run } from '@/lib/cluster/installations/on-host';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 
 const Args = z.object({ path: z.string().startsWith('/'), text: z.string() });
 

@@ -1,6 +1,6 @@
 // Reviews an advised operation with the real schema, plan and those checks that need no host.
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, isHazard } from '@/lib/core/finding';
+import { type Finding, isHazard } from '@/lib/core/findings/finding';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
 import { goneFindings } from '@/lib/core/topology/change-nodes-gone';
 import { SetupInput } from '@/lib/operations/scaling/schemas';

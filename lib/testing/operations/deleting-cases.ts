@@ -1,5 +1,5 @@
 // For every operation that deletes or replaces data, a review before and after its facts change.
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { select } from '@/lib/partitions/drop/selection';
 import { amountOf, tableLosses } from '@/lib/partitions/loss/amounts';
 import { changeOf } from '@/lib/partitions/retention/change';

@@ -1,6 +1,6 @@
 // Deck's lock on an account. It is told apart from other administrators' locks by the time at which it began.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { serverWallClock } from '@/lib/protocols/dolphindb/server-log';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { lockUser, type UserLock, unlockUser, userLocks } from '@/lib/protocols/dolphindb/user-locks';

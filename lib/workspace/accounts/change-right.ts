@@ -1,6 +1,6 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
-import { isKeptTable, originalName } from '@/lib/core/restore-names';
+import { AppError } from '@/lib/core/errors/errors';
+import { isKeptTable, originalName } from '@/lib/core/names/restore-names';
 import { show } from '@/lib/core/show';
 import type { Actor } from '@/lib/platform/audit/write';
 import {

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';

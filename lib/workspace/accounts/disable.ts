@@ -2,7 +2,7 @@
 import 'server-only';
 import { madePassword, passwordRules } from '@/lib/cluster/records/password';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import { accessTokens } from '@/lib/protocols/dolphindb/access-tokens';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { type ServerAccount, serverAccounts } from '@/lib/protocols/dolphindb/accounts';
 import { version } from '@/lib/protocols/dolphindb/nodes';

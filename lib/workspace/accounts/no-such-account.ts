@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { BUILT_IN } from './types';
 
 /** The error for a name that is not among the accounts that the leader lists. */

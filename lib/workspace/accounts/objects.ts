@@ -5,7 +5,7 @@ import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { holdsData, runsQueries } from '@/lib/core/topology/roles';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { allCatalogs, listSchemas } from '@/lib/protocols/dolphindb/accounts';

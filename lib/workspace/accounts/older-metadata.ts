@@ -1,7 +1,7 @@
 // Older metadata brings back older passwords, and DolphinDB gives no way to compare those. So Deck goes by its own records.
 import 'server-only';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { type AccessEntry, accessEntries } from '@/lib/protocols/dolphindb/access-entries';
 import { userList } from '@/lib/protocols/dolphindb/new-controllers';

@@ -4,8 +4,8 @@ import { askControllers } from '@/lib/cluster/installations/sessions/controllers
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import {
   type AccessEntry,
   accessEntries,

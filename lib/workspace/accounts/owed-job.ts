@@ -1,6 +1,6 @@
 // A cluster can come back without a run, such as after an interrupted restore or a start by hand.
 import 'server-only';
-import type { AppError } from '@/lib/core/errors';
+import type { AppError } from '@/lib/core/errors/errors';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { accessTokens, revokeAccessToken } from '@/lib/protocols/dolphindb/access-tokens';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { USER_LOCKS } from '@/lib/protocols/dolphindb/account-capabilities';
 import { serverAccounts } from '@/lib/protocols/dolphindb/accounts';

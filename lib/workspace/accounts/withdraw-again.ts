@@ -3,7 +3,7 @@ import 'server-only';
 import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { madePassword, passwordRules } from '@/lib/cluster/records/password';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError, findingOf, refusalOf, toAppError } from '@/lib/core/errors';
+import { AppError, findingOf, refusalOf, toAppError } from '@/lib/core/errors/errors';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { accessTokens } from '@/lib/protocols/dolphindb/access-tokens';

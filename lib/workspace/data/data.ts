@@ -7,7 +7,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { specOf } from '@/lib/cluster/records/resolve-cluster';
 import { sharedNodes } from '@/lib/cluster/records/resolve-nodes';
 import { noDataNode } from '@/lib/cluster/time-partitions/read';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { holdsData } from '@/lib/core/topology/roles';

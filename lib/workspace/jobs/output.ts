@@ -3,7 +3,7 @@ import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { nodesByAlias, type ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { type Clean, messageCleaner } from '@/lib/monitoring/logs/clean';
 import { jobMessage, lastRunOf } from '@/lib/protocols/dolphindb/job-output';

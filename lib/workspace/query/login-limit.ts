@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { z } from 'zod';
 import { needsOwnAccount } from '@/lib/cluster/records/query-access';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { logger } from '@/lib/core/logger';
 import { forScripts } from '@/lib/core/remedies/for-scripts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, type MockInstance, test, vi } from 'vite
 import * as sessions from '@/lib/cluster/installations/sessions/login-session';
 import { typedPassword } from '@/lib/cluster/records/console-account';
 import { seesAllScripts } from '@/lib/cluster/records/query-access';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as working from '@/lib/monitoring/status/working-nodes';
 import { createDraft } from '@/lib/operations/deploy/create-draft';

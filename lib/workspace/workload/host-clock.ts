@@ -1,6 +1,6 @@
 // Asks a host for a node's time zone, because only the host knows its daylight saving rules.
 
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { fixedClock, NodeClock, type Offset } from './node-clock';
 import type { Period } from './types';

@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import type { CheckContext } from '@/lib/cluster/installations/remote';
 import { isRotated, logFailure } from '@/lib/core/commands/logs';
 import { quote } from '@/lib/core/commands/quote';
-import { errorCases } from '@/lib/core/system-errors';
+import { errorCases } from '@/lib/core/errors/system-errors';
 import { denied, readFailed, rotated } from '@/lib/monitoring/logs/errors';
 import type { ByteSpan, JobFileReader, JobLogFile } from './log-files';
 

@@ -11,7 +11,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { quote } from '@/lib/core/commands/quote';
 import { expandForNode } from '@/lib/core/config/expand';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { hostClock } from './host-clock';

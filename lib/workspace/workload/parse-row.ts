@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { GAP } from './parse-lines';
 import { errorAt, type Follows, statementAt, succeededStatement } from './parse-quotes';
 

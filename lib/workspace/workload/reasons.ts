@@ -1,5 +1,5 @@
 // Why a node's queries are missing or incomplete.
-import { messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { configFileOf } from '@/lib/core/topology/roles';
 

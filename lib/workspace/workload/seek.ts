@@ -1,5 +1,5 @@
 // Finds the bytes of a node's job log that hold a period and the period before.
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { ByteSpan, JobFileReader, JobLogFile } from './log-files';
 import { DISORDER_MS, type NodeClock } from './node-clock';
 import { lineSplitter } from './parse-lines';

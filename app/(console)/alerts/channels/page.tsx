@@ -3,7 +3,7 @@ import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { listChannels } from '@/lib/alerts/channels/channels';
 import { coverageGaps } from '@/lib/alerts/channels/coverage';
 import { clusterNodes } from '@/lib/cluster/records/queries';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function AlertChannelsPage() {

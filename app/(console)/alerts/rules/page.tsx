@@ -4,8 +4,8 @@ import { listPatterns } from '@/lib/alerts/observe/logs/log-patterns';
 import { listRules } from '@/lib/alerts/rules/rules';
 import { listThresholds } from '@/lib/alerts/rules/thresholds';
 import { clusterNodes } from '@/lib/cluster/records/queries';
-import { can } from '@/lib/core/access';
-import { hasRole } from '@/lib/core/roles';
+import { can } from '@/lib/core/access/access';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function AlertRulesPage() {

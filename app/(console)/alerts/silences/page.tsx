@@ -1,6 +1,6 @@
 import { SilencesPanel } from '@/components/alerts/silences-panel';
 import { listSilences, SilenceInput, silenceableClusters } from '@/lib/alerts/rules/silences';
-import { can } from '@/lib/core/access';
+import { can } from '@/lib/core/access/access';
 import { pageUser } from '@/lib/identity/auth/session';
 
 /** The Silence link of an open alert passes its scope. */

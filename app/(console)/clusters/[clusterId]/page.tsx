@@ -3,7 +3,7 @@ import { DraftSummary } from '@/components/cluster/draft-summary';
 import { HealthSummary } from '@/components/health/health-summary';
 import { LiveOverview } from '@/components/monitoring/overview/live-overview';
 import { httpsAliases } from '@/lib/cluster/records/certificates';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from './cluster';
 import { initialVerdict } from './verdict';

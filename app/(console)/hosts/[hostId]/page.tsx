@@ -9,7 +9,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { credentialChoices } from '@/lib/inventory/hosts/allowed-addresses';
 import { hostNames } from '@/lib/inventory/hosts/queries';

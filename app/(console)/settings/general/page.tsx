@@ -3,7 +3,7 @@ import { ConfigurationPanel } from '@/components/platform/settings/configuration
 import { DownloadPanel } from '@/components/platform/settings/download-panel';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { generalSettings } from '@/lib/platform/settings/settings';
 

@@ -3,7 +3,7 @@ import { MetricsPanel } from '@/components/platform/settings/metrics-panel';
 import { StatusPanel } from '@/components/platform/settings/status-panel';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { hasMetricsToken } from '@/lib/platform/settings/metrics-token';
 import { loadStatusSettings } from '@/lib/platform/settings/status';

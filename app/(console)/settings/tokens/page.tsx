@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { TokensPanel } from '@/components/identity/tokens/tokens-panel';
 import { PageHeader } from '@/components/ui/panel';
-import { highestRole } from '@/lib/core/access';
+import { highestRole } from '@/lib/core/access/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { tokenSettings } from '@/lib/identity/tokens/tokens';

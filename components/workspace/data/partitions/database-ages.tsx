@@ -10,7 +10,7 @@ import { lazily } from '@/components/ui/lazily';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 import { bytesIn, totalOf } from '@/lib/partitions/ages/bars';
 import type { DatabaseAges, TimeDatabase } from '@/lib/partitions/ages/types';
 import { Missed } from '../parts';

@@ -6,7 +6,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { Pager } from '../parts';
 import { DatabaseLine } from './database-ages';
 import type { useTimeDatabases } from './requests';

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';

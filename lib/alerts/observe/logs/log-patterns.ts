@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
 import { type Severity, severities } from '@/lib/alerts/severity';
-import { DisplayName } from '@/lib/core/display-name';
-import { AppError } from '@/lib/core/errors';
+import { DisplayName } from '@/lib/core/names/display-name';
+import { AppError } from '@/lib/core/errors/errors';
 import { expecting } from '@/lib/core/input/rule';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

@@ -4,7 +4,7 @@ import { processOf } from '@/lib/cluster/installations/process/processes';
 import { preferringRoot } from '@/lib/cluster/installations/remote';
 import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { closeAfter } from '@/lib/core/async/closing';
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { HostLogReader } from '@/lib/monitoring/logs/host-reader';
 import { signedIn } from '@/lib/monitoring/logs/open';

@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';
 import iconv from 'iconv-lite';
 import { expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { HostLogReader } from '@/lib/monitoring/logs/host-reader';
 import { localHost } from '@/lib/testing/local-host';
 import { longLog, MemoryLog } from '@/lib/testing/logs';

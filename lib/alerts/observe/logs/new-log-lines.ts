@@ -1,5 +1,5 @@
 // Finds what a node has logged since the last scan, in whichever files hold it.
-import { isAppError, toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { HostLogReader } from '@/lib/monitoring/logs/host-reader';
 import type { LogReader } from '@/lib/monitoring/logs/reader';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { exportCluster } from '@/lib/operations/deploy/file/export';
 import { wireSources } from '@/lib/operations/shared/sources';

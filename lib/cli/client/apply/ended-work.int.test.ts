@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { reviewOperation } from '@/lib/change-control/start';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { wireSources } from '@/lib/operations/shared/sources';

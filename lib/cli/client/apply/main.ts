@@ -1,5 +1,5 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import { hostsWithLogins } from '../../cluster-file/logins';

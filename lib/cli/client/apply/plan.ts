@@ -1,5 +1,5 @@
 import type { RequestSummary } from '@/lib/change-control/schemas';
-import type { Environment } from '@/lib/core/cluster-environment';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import type { Page } from '@/lib/api/paging';
 import type { Draft } from '@/lib/api/requests/drafts';
 import type { DryRun, Review } from '@/lib/api/requests/operation-schemas';

@@ -1,4 +1,4 @@
-import { isFixFailure } from '@/lib/core/host-codes';
+import { isFixFailure } from '@/lib/core/errors/host-codes';
 import type { HostSpec } from '@/lib/core/topology/spec';
 import { hostsWithLogins, wantedHosts } from '../../cluster-file/logins';
 import { provide } from '../deploy/artifacts';

@@ -1,9 +1,9 @@
-import { withEnvironment } from '@/lib/core/cluster-environment';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { quote } from '@/lib/core/commands/quote';
-import { tokenOf } from '@/lib/core/consent';
-import { AppError } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
-import { isHostFault } from '@/lib/core/host-codes';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { AppError } from '@/lib/core/errors/errors';
+import { forbids } from '@/lib/core/findings/finding';
+import { isHostFault } from '@/lib/core/errors/host-codes';
 import type { Text } from '@/lib/core/text';
 import type { Review } from '@/lib/api/requests/operation-schemas';
 import { missingFlags } from '../consent';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { parseLicence } from '@/lib/inventory/licences/parse';
 import { parseImageName } from '@/lib/inventory/packages/image-name';
 import { inspectPackage } from '@/lib/inventory/packages/inspect';

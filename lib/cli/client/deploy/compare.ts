@@ -1,7 +1,7 @@
 import { NOT_IN_EFFECT } from '@/lib/cluster/revisions/compare';
-import type { Environment } from '@/lib/core/cluster-environment';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Remedy, targetsOf } from '@/lib/core/text';
 import type { Draft } from '@/lib/api/requests/drafts';
 import type { Comparison } from '@/lib/operations/deploy/file/compare';

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { requestedPassword } from '@/lib/cluster/records/console-account';
-import type { RoleName } from '@/lib/core/roles';
+import type { RoleName } from '@/lib/core/access/roles';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import type { Draft } from '@/lib/api/requests/drafts';
 import { addLicence } from '@/lib/inventory/licences/licences';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Context } from '../context';
 import { EXIT, failure } from '../failure';
 import { compare, differs, type Existing } from './compare';

@@ -1,6 +1,6 @@
 import type { RequestSummary } from '@/lib/change-control/schemas';
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Page } from '@/lib/api/paging';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import type { Run } from '@/lib/api/requests/run-schemas';

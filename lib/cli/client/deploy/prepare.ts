@@ -1,5 +1,5 @@
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
-import { withEnvironment } from '@/lib/core/cluster-environment';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Draft } from '@/lib/api/requests/drafts';
 import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';

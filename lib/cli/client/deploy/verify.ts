@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Status } from '@/lib/api/requests/status-schemas';
 import type { Context } from '../context';
 import { EXIT, Failure, failure } from '../failure';

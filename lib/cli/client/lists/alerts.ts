@@ -1,5 +1,5 @@
 import { severityNames } from '@/lib/alerts/words';
-import { withEnvironment } from '@/lib/core/cluster-environment';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { Alert } from '@/lib/api/requests/alerts';
 import type { Cluster } from '@/lib/api/requests/clusters';

@@ -1,4 +1,4 @@
-import { environmentWords } from '@/lib/core/cluster-environment';
+import { environmentWords } from '@/lib/core/names/cluster-environment';
 import { ago } from '@/lib/core/format/when';
 import type { Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/api/requests/clusters';

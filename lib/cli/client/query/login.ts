@@ -1,6 +1,6 @@
 import { openSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { visible } from '@/lib/core/show';
 import { askHidden } from '../../hidden-prompt';
 import { UsageError } from '../../usage-error';

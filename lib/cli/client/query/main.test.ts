@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Context } from '../context';
 import { EXIT, failure } from '../failure';
 import { query } from './main';

@@ -1,5 +1,5 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';

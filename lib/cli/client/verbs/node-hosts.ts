@@ -1,5 +1,5 @@
 // The hosts that a command puts nodes on.
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { type Claims, noClaims } from '@/lib/core/topology/claims';
 import type { HostSpec } from '@/lib/core/topology/spec';

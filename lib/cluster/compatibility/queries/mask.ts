@@ -1,5 +1,5 @@
 // An allow-list: a server's text can quote anything, so only words that are known to be harmless stay.
-import { metricNames } from '@/lib/core/perf-columns';
+import { metricNames } from '@/lib/core/dolphindb/perf-columns';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { LANGUAGE, PROSE, TAGS } from './vocabulary';
 

@@ -5,7 +5,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { agentsOf, controllersOf, dataHoldersOf, ledOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { holdsData } from '@/lib/core/topology/roles';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -1,7 +1,7 @@
 // What each reader must say about the scratch table. The table has just been read whole, so a comparison may expect
 // one good replica of each partition, but never that all are good.
 import pMap from 'p-map';
-import type { ReaderName } from '@/lib/core/readers';
+import type { ReaderName } from '@/lib/core/dolphindb/readers';
 import { heldCounts, listedCounts } from '@/lib/protocols/dolphindb/chunk-census';
 import { CHUNK_STATES } from '@/lib/protocols/dolphindb/chunk-conditions';
 import { parseReplicas, recoveryTasks, tallyChunks } from '@/lib/protocols/dolphindb/chunks';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { type ReaderTest, withTest } from '@/lib/core/readers';
+import { type ReaderTest, withTest } from '@/lib/core/dolphindb/readers';
 import { db } from '@/lib/platform/db/client';
 import { storedRehearsal, storedRow, updateRehearsal, updateReport } from '../check';
 

@@ -2,7 +2,7 @@ import 'server-only';
 import { isScalar, isSeq, parseDocument } from 'yaml';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { dataMount } from '@/lib/core/topology/compose';
 import type { HostContext } from '@/lib/runs/action';

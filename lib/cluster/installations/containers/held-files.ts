@@ -5,7 +5,7 @@ import { listContents } from '@/lib/core/commands/contents';
 import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { outermost } from '@/lib/core/config/data-directories';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import type { HostContext } from '@/lib/runs/action';
 import { type CheckContext, linesOf, longRunning, runCheck } from '../remote';

@@ -2,7 +2,7 @@
 import 'server-only';
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { pathsOf } from '../paths';
 import { type CheckContext, linesOf, runCheck } from '../remote';
 import { type Container, type ContainerSettings, parseConfig, parseContainers } from './docker-output';

@@ -1,8 +1,8 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { afresh } from '@/lib/core/async/answers';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { HostContext } from '@/lib/runs/action';
 import { pathsOf } from '../paths';

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { HostContext } from '@/lib/runs/action';
 import { asRoot } from '../process/systemd';

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { LOGOUT, parseLogout } from '@/lib/inventory/hosts/probe/logout';
 import type { ExecOptions } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';

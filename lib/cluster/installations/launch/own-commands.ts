@@ -3,7 +3,7 @@ import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { traceShell } from '@/lib/core/commands/trace';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { outputsOf, pathsOf } from '../paths';
 import { runCheck } from '../remote';

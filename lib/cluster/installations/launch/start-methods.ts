@@ -1,8 +1,8 @@
 import type { LaunchDecision } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
-import { sha256 } from '@/lib/core/sha256';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { Text } from '@/lib/core/text';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { about } from './finding-subject';

@@ -1,7 +1,7 @@
 import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
 import { pathsOf, startScriptOf } from '../paths';

@@ -1,7 +1,7 @@
 import type { LaunchCommands, LaunchDecision } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { about } from './finding-subject';
 import type { Inspection } from './inspect';

@@ -1,7 +1,7 @@
 import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ServerProcess } from '@/lib/core/commands/processes';
-import { AppError, refusalOf } from '@/lib/core/errors';
+import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { awaitStopCommand, pollNodes, stopOf } from '../process/node-progress';
 import { processOf } from '../process/processes';

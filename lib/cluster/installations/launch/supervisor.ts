@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { valueAfter } from '@/lib/core/commands/processes';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
-import { errorPattern } from '@/lib/core/system-errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { runCheck } from '../remote';
 import type { Supervised } from './launcher';

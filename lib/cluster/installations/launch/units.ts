@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { errorPattern, mentionsError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { errorPattern, mentionsError } from '@/lib/core/errors/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { needsRoot } from '../process/systemd';
 import { isNoRoot, runCheck } from '../remote';

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { unitName } from '../process/systemd-unit';

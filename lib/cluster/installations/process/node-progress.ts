@@ -1,7 +1,7 @@
 // Every wait for a node's start or stop goes through here, so that its limit counts from the node's last progress.
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { progressReporter, watchBacklog } from '@/lib/core/async/progress';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { ActionContext, HostContext } from '@/lib/runs/action';

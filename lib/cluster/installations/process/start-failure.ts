@@ -5,7 +5,7 @@ import { quote } from '@/lib/core/commands/quote';
 import { diagnose, diskFull, unknownErrorLines } from '@/lib/core/diagnosis/diagnose';
 import { onNewerMetadata } from '@/lib/core/diagnosis/newer-metadata';
 import { completesStart, REPLAY_STEPS } from '@/lib/core/diagnosis/start-phase';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { redactLine } from '@/lib/protocols/dolphindb/redact';
 import type { HostContext } from '@/lib/runs/action';

@@ -2,7 +2,7 @@ import type { InstalledAt } from '@/lib/cluster/records/node';
 import { fullMounts } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import { STARTING } from '@/lib/core/diagnosis/start-phase';
-import { errorPattern } from '@/lib/core/system-errors';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import { logOf, outputsOf, pathsOf } from '../paths';
 import { DATED, type LogMark, logAfter, logEnd, logSince } from './log-range';
 import { startClock, startMarkers } from './start-marker';

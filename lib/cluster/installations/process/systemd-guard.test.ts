@@ -4,7 +4,7 @@ import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { FIRST_VERSION, guardScript } from './guard-script';

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { DataRecord } from '@/lib/cluster/records/node-data';
 import { shell } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { isWithin } from '../sessions/identity';
 import { FIRST_VERSION, type GuardInputs, guardScript } from './guard-script';

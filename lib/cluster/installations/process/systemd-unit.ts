@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { oneLine } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { isStandaloneNode, launchedRoleOf } from '@/lib/core/topology/roles';
 import { withoutConsole } from '../launch/replay';
 import { ownPathsOf, pathsOf } from '../paths';

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { isNoRoot, querying, runCheck } from '../remote';
 import { parseUnitState, type UnitState, unitStateCommand } from './systemd-scan';

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ServerProcess, terminateProcesses } from '@/lib/core/commands/processes';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { briefly } from '../remote';

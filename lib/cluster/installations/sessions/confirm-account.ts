@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { notConfirmed, typedPassword, unconfirmed } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forgetRejection } from '@/lib/core/login-guard';
+import { forgetRejection } from '@/lib/core/access/login-guard';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import type { Site } from '@/lib/protocols/dolphindb/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { type DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { findLeader, type LeaderView, type OpenSite, openAnyone } from '@/lib/protocols/dolphindb/leader';
 import { type ClusterNode, clusterPerf } from '@/lib/protocols/dolphindb/perf';

@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
 import { closeAfter } from '@/lib/core/async/closing';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { ownQuery } from '@/lib/protocols/dolphindb/own-queries';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -1,5 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { type CannotTell, callAndReply, cannotTellOf, isCannotTell } from '@/lib/core/cannot-tell';
+import { type CannotTell, callAndReply, cannotTellOf, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import { DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';

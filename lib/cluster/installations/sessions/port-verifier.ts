@@ -1,5 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
 import type { ReportedIdentity } from './identity';
 

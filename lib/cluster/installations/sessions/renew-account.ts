@@ -4,8 +4,8 @@ import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-acc
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { PASSWORD, passwordRule } from '@/lib/cluster/records/password';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { changeLock } from '@/lib/core/change-lock';
-import { allowRetry } from '@/lib/core/login-guard';
+import { changeLock } from '@/lib/core/access/change-lock';
+import { allowRetry } from '@/lib/core/access/login-guard';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

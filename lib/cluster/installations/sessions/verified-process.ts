@@ -1,6 +1,6 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
 import { ping } from '@/lib/protocols/dolphindb/nodes';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';

@@ -1,6 +1,6 @@
 // Names what a restore kept, and what an administrator must confirm.
 import { isDeepStrictEqual } from 'node:util';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { show } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { SettingChange } from '@/lib/platform/settings/restore-hold';

@@ -1,7 +1,7 @@
 // Between the rounds, checks what a change in a cluster's status has put in doubt. A quiet cluster costs nothing.
 import 'server-only';
 import { groupBy } from '@/lib/core/group-by';
-import { isNoResponse } from '@/lib/core/host-failures';
+import { isNoResponse } from '@/lib/core/errors/host-failures';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { holdsData } from '@/lib/core/topology/roles';
 import { outagesOf } from '@/lib/monitoring/outages/outages';

@@ -5,7 +5,7 @@ import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { probeNote, type SeenData, saveProbeNote } from '@/lib/cluster/records/probe-notes';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { hasMajority } from '@/lib/core/majority';
+import { hasMajority } from '@/lib/core/topology/majority';
 import type { ProbeProblem } from '@/lib/monitoring/probes/results';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { nextStart } from '@/lib/safety/next-start/next-start';

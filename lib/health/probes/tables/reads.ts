@@ -2,7 +2,7 @@
 import 'server-only';
 import { randomInt } from 'node:crypto';
 import type { AlertKind } from '@/lib/alerts/checks/list';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
 import { counted } from '@/lib/core/text';
 import type { ProbeOutcome, ProbeProblem } from '@/lib/monitoring/probes/results';

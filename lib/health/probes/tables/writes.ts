@@ -3,7 +3,7 @@ import 'server-only';
 import type { AlertKind } from '@/lib/alerts/checks/list';
 import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
 import { isHeld } from '@/lib/platform/settings/restore-hold';

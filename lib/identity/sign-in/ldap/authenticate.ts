@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { bindForSearch, type Connection, resultCode } from './connect';
 import type { Person } from './people';
 

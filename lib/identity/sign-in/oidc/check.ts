@@ -1,6 +1,6 @@
 import 'server-only';
 import { env } from '@/lib/core/env';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import type { Checked, KnownUser } from '../identities';
 import { isDefinite } from '../losses';

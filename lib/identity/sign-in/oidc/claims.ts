@@ -1,5 +1,5 @@
-import { AppError } from '@/lib/core/errors';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { AppError } from '@/lib/core/errors/errors';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import type { Mapping } from '../schemas';
 import { type Claims, type Tokens, userInfo } from './client';
 import { badResponse, type Provider } from './discovery';

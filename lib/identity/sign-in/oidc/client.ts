@@ -1,7 +1,7 @@
 import * as openid from 'openid-client';
 import { z } from 'zod';
 import { env } from '@/lib/core/env';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { withAdvice } from '../symptoms';
 import { badResponse, type Provider } from './discovery';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { type TestReport, tryStep } from '../report';
 import { withAdvice } from '../symptoms';

@@ -1,7 +1,7 @@
 import type { ExportedJWKSCache } from 'openid-client';
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
-import { NOTE } from '@/lib/core/fixed-notes';
+import { AppError } from '@/lib/core/errors/errors';
+import { NOTE } from '@/lib/core/errors/fixed-notes';
 import { show } from '@/lib/core/show';
 import { withAdvice } from '../symptoms';
 import { isSafeUrl, type Oidc, request } from './request';

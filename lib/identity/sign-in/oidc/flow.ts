@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { returnUrl } from '@/lib/identity/auth/return-url';
 import { auditRefusal } from '../audit';

@@ -1,4 +1,4 @@
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { outbound } from '@/lib/core/http/outbound';
 import { isLoopback } from '@/server/loopback.mjs';
 import { connectionError } from '../connection-error';

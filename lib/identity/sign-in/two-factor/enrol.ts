@@ -1,7 +1,7 @@
 import 'server-only';
 import { createOTP } from '@better-auth/utils/otp';
 import { encode } from 'uqr';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { endStreamsOfSession } from '@/lib/identity/auth/streams';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

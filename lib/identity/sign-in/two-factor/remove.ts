@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { endStreamsOf } from '@/lib/identity/auth/streams';
 import { forgetTries } from '@/lib/identity/auth/throttle';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { countTry, forgetTries } from '@/lib/identity/auth/throttle';
 import { db } from '@/lib/platform/db/client';

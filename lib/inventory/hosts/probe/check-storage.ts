@@ -1,7 +1,7 @@
 import { isTemporary } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { obstructed } from './check-writable';
 import type { HostFacts } from './facts-schema';
 import { isOwn, type PlannedUse } from './planned-use';

@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { switchFailure } from '@/lib/protocols/ssh/sudo-errors';
 import { CLOCK_LIMIT_MS, clockAdvice } from './clock-advice';
 import type { HostFacts } from './facts-schema';

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 
 /** The reason and remedy shared by all clock findings. */
 export const clockAdvice = {

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { cancelled } from '@/lib/protocols/ssh/errors';
 import type { ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
 import { type ClockSample, readClock } from './clock';

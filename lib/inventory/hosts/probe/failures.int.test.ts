@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { describe, expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { commandFailed } from '@/lib/protocols/ssh/errors';
 import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
 import { outcome } from '@/lib/testing/outcome';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { describeDirectories, parseDirectories } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
-import { LOGIN_NAME } from '@/lib/core/user-names';
+import { LOGIN_NAME } from '@/lib/core/names/user-names';
 import { RemoteCommandError } from '@/lib/protocols/ssh/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { needsCreating } from './check-writable';

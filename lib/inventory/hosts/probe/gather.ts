@@ -1,4 +1,4 @@
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { clockOffset, readDate } from './clock';
 import { HostFacts } from './facts-schema';

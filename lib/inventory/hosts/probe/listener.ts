@@ -1,5 +1,5 @@
 import { PassThrough } from 'node:stream';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { listen } from './reach-commands';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { connectivityFindings } from './connectivity-findings';
 import type { HostFacts } from './facts-schema';
 import { type PlannedUse, preChecks } from './pre-checks';

@@ -1,4 +1,4 @@
-import type { Finding, Severity } from '@/lib/core/finding';
+import type { Finding, Severity } from '@/lib/core/findings/finding';
 import { checkAddress } from './check-address';
 import { checkPrograms } from './check-programs';
 import { checkStorage } from './check-storage';

@@ -2,7 +2,7 @@ import type { ConfigChange, DocumentKind } from '@/lib/core/config/document';
 import { addEntry, removeEntry, setEntry } from '@/lib/core/config/edit';
 import { matchOf } from '@/lib/core/config/expand';
 import { sameValue } from '@/lib/core/config/same-value';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';

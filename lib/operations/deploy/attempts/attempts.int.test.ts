@@ -3,8 +3,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { DeckEvaluator } from '@/lib/alerts/deck-evaluator';
 import { getCluster } from '@/lib/cluster/records/queries';
-import { tokenOf } from '@/lib/core/consent';
-import { isHazard } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { isHazard } from '@/lib/core/findings/finding';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { finalizeDestroy } from '@/lib/operations/destroy/finalize';
 import { destroy } from '@/lib/operations/destroy/operation';

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { claim } from '@/lib/cluster/installations/claim';
 import { firstAccount } from '@/lib/cluster/records/console-account';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import * as connections from '@/lib/inventory/hosts/check-hosts';
 import * as surveys from '@/lib/operations/destroy/survey';
 import * as units from '@/lib/operations/destroy/units';

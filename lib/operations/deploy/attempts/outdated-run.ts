@@ -1,6 +1,6 @@
 // A run that is resumed after its draft was edited would deploy one cluster, and record another.
 import 'server-only';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Tx } from '@/lib/platform/db/client';
 import type { RunGuard } from '@/lib/runs/guards';
 import { resumableStatuses } from '@/lib/runs/transitions';

@@ -3,7 +3,7 @@ import 'server-only';
 import pMap from 'p-map';
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
 import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { ownSites } from '@/lib/operations/destroy/survey';

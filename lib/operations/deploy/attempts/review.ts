@@ -4,8 +4,8 @@ import { inspectionContext } from '@/lib/cluster/installations/launch/inspection
 import { runningNodes } from '@/lib/cluster/installations/process/running-nodes';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { notWritable } from '@/lib/operations/destroy/findings';

@@ -9,7 +9,7 @@ import { STOP_MS } from '@/lib/cluster/rollout/steps';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import { stopAgent, stopController } from '@/lib/cluster/rollout/stop-process';
 import { Site } from '@/lib/cluster/storage/own-names';
-import { isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { holdsMetadata } from '@/lib/core/topology/roles';

@@ -8,7 +8,7 @@ import { NOT_IN_EFFECT } from '@/lib/cluster/revisions/compare';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';

@@ -2,7 +2,7 @@
 
 import { sameValue } from '@/lib/core/config/same-value';
 import { secretsIn } from '@/lib/core/config/secret-values';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import { advice } from '@/lib/core/lint/advice';
 import type { HostFacts, LicenceFacts } from '@/lib/core/lint/facts';
 import { oversized } from '@/lib/core/lint/limits';

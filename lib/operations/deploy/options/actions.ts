@@ -3,7 +3,7 @@ import { run, succeeds } from '@/lib/cluster/installations/on-host';
 import { briefly, hostAction } from '@/lib/cluster/installations/remote';
 import { userAndGroup } from '@/lib/core/commands/owner';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { checkHost } from '@/lib/inventory/hosts/check-hosts';
 import { dedicatedUserOf, storeDedicatedUser } from '@/lib/inventory/hosts/dedicated-user';
 import { MIN_OPEN_FILES } from '@/lib/inventory/hosts/probe/check-system';

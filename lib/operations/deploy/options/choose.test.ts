@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { lintCluster } from '@/lib/core/lint/lint';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { effectiveSetting } from '@/lib/core/topology/settings';

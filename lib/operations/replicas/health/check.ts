@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { CLOCK_LIMIT_MS } from '@/lib/core/clock';
-import { isAppError } from '@/lib/core/errors';
+import { CLOCK_LIMIT_MS } from '@/lib/core/time/clock';
+import { isAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';

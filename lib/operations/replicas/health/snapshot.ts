@@ -7,7 +7,7 @@ import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { sources } from '@/lib/cluster/records/sources';
-import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { Placement, placementsOf } from '@/lib/core/topology/replicas';
 import { requirePlausible } from '@/lib/protocols/dolphindb/chunk-replies';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';

@@ -1,6 +1,6 @@
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { refusalOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { listedDataNodes } from './data-nodes';
 import { onDataNodes, onStorageLeader, type Storage } from './snapshot';

@@ -4,7 +4,7 @@ import { trySettings } from '@/lib/cluster/installations/containers/try-settings
 import { succeeds } from '@/lib/cluster/installations/on-host';
 import { briefly, hostAction } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { overrideOf } from './override';
 import { type OldContainer, readOldContainer } from './read';

@@ -1,4 +1,4 @@
-import { findingOf } from '@/lib/core/errors';
+import { findingOf } from '@/lib/core/errors/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { FoundInstallation } from '../installations';
 import { disksLeft } from './disks';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { succeeds } from '@/lib/cluster/installations/on-host';
 import { hostAction } from '@/lib/cluster/installations/remote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { shippedCommand } from '@/lib/operations/plugins/commands';
 import type { HostContext, Wait } from '@/lib/runs/action';
 import { skippable } from '@/lib/runs/wait';

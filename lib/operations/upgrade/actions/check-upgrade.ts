@@ -13,7 +13,7 @@ import { ownMarkerIn, readOnlyStep } from '@/lib/cluster/installations/on-host';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
 import { buildFits } from '@/lib/inventory/packages/name';

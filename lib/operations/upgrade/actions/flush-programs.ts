@@ -2,8 +2,8 @@ import { newPathsOf, upgradeNoSpace } from '@/lib/cluster/installations/new-prog
 import { tryLong } from '@/lib/cluster/installations/on-host';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 
 /**

@@ -4,7 +4,7 @@ import * as hostFacts from '@/lib/cluster/installations/host-facts';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import * as controllers from '@/lib/cluster/installations/sessions/controllers';
 import * as openNode from '@/lib/cluster/installations/sessions/open-node';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { verifyCluster } from '@/lib/operations/deploy/verify-cluster';
 import { markInstallation } from '@/lib/operations/take-over/mark-installation';
 import * as nodes from '@/lib/protocols/dolphindb/nodes';

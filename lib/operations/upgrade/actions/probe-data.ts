@@ -7,7 +7,7 @@ import {
 } from '@/lib/cluster/installations/sessions/old-tables';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, toAppError } from '@/lib/core/errors';
+import { AppError, toAppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
 import { ownQuery } from '@/lib/protocols/dolphindb/own-queries';
 import { retryTimedOut } from '@/lib/protocols/dolphindb/retry';

@@ -2,7 +2,7 @@ import { readDataState } from '@/lib/cluster/backup-files/data-state';
 import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { onNode, readableNow, TABLES } from '@/lib/cluster/installations/sessions/old-tables';
 import { shell } from '@/lib/core/commands/quote';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { counted, type Text } from '@/lib/core/text';
 import { isOfFailedReader } from '@/lib/protocols/dolphindb/reader-gate';
 import type { Action, ActionContext, Wait } from '@/lib/runs/action';

@@ -14,9 +14,9 @@ import { ownMarkerIn, runLong } from '@/lib/cluster/installations/on-host';
 import { keepRecord, recordPrograms, requireStopped } from '@/lib/cluster/installations/replacement-state';
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';
 
 /** Returns what `replaceImage` does, for a plan. */

@@ -18,7 +18,7 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import yazl from 'yazl';
 import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import type { PreflightContext } from '@/lib/runs/action';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';

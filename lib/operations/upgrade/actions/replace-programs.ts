@@ -13,7 +13,7 @@ import {
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { mentionsError } from '@/lib/core/system-errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import type { HostContext } from '@/lib/runs/action';
 import { flushPrograms } from './flush-programs';

@@ -5,7 +5,7 @@ import { ownMarkerIn, run, runLong } from '@/lib/cluster/installations/on-host';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS, hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { restoreLinkedCommand } from '@/lib/operations/custom-files/linked';
 import { restoreAllCommand } from '@/lib/operations/plugins/commands';
 import type { HostContext } from '@/lib/runs/action';

@@ -12,8 +12,8 @@ import { ownMarkerIn, run, runLong, tryLong } from '@/lib/cluster/installations/
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS, hostAction, runCheck } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { saveLinkedCommand } from '@/lib/operations/custom-files/linked';
 import { requireStillStaged } from '@/lib/operations/shared/still-staged';
 import type { HostContext } from '@/lib/runs/action';

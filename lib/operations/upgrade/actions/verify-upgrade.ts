@@ -3,7 +3,7 @@ import { inspectDirectory } from '@/lib/cluster/installations/marker';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { requireVersion } from '@/lib/cluster/installations/sessions/version';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { requireOnline } from '@/lib/operations/deploy/verify-cluster';
 import type { Action, ActionContext } from '@/lib/runs/action';

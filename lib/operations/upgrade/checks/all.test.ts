@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/findings/finding';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { checkUpgrade } from './all';

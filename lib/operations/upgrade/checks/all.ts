@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { ScriptMode } from '../steps';
 import { scriptChecks } from '../vendor-script/check-script';
 import { clusterChecks } from './cluster';

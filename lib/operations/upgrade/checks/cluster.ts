@@ -1,9 +1,9 @@
 import { checksThatCannotTell } from '@/lib/cluster/rollout/failed-queries';
 import { GATE_CHECKS } from '@/lib/cluster/rollout/gate-findings';
-import { inDoubt } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding } from '@/lib/core/findings/finding';
 import { sameVersion } from '@/lib/core/lint/version';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted, type Text } from '@/lib/core/text';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';

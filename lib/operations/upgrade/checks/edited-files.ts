@@ -4,8 +4,8 @@ import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout
 import { installedAt } from '@/lib/cluster/records/node';
 import { namedPaths, searchPath, settingsOf } from '@/lib/cluster/revisions/named-files';
 import { FailedQueries } from '@/lib/cluster/rollout/failed-queries';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { versionName } from '@/lib/inventory/packages/name';
 import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';

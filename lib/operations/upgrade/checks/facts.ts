@@ -1,6 +1,6 @@
 import type { InstallLink } from '@/lib/cluster/installations/links';
 import type { Unanswered } from '@/lib/cluster/rollout/failed-queries';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import type { LoneChunks } from '@/lib/protocols/dolphindb/chunks';
 

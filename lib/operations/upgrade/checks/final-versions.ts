@@ -6,9 +6,9 @@ import { askVersion, runsPackage } from '@/lib/cluster/installations/sessions/ve
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { toAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { toAppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { ClusterState } from '@/lib/state/types';
 import { names } from '@/lib/state/wording';
 import type { InstallationFacts } from './facts';

@@ -11,7 +11,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { FailedQueries } from '@/lib/cluster/rollout/failed-queries';
 import { reviewReplicas } from '@/lib/cluster/rollout/review-replicas';
 import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
-import { isAppError, messageAndRemedy } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors/errors';
 import { nodesOf, nodesOn } from '@/lib/core/topology/nodes';
 import { capabilitiesOf, runsQueries } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -4,7 +4,7 @@ import { linksCommand, parseLinks } from '@/lib/cluster/installations/links';
 import { readMarker } from '@/lib/cluster/installations/marker';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
-import { toAppError } from '@/lib/core/errors';
+import { toAppError } from '@/lib/core/errors/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { parseLicence } from '@/lib/inventory/licences/parse';
 import { followLinks } from '@/lib/operations/metadata-backup/follow-links';

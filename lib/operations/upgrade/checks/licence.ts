@@ -1,7 +1,7 @@
-import type { Finding } from '@/lib/core/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import type { Finding } from '@/lib/core/findings/finding';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { above } from '@/lib/core/lint/version';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './question';

@@ -1,8 +1,8 @@
 import { aliasesOf, listOf, loadsAtStart, type PluginState, statesOf } from '@/lib/cluster/plugins/states';
 import type { NodePlugins } from '@/lib/cluster/plugins/view';
-import { inDoubt } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { fitsServer, isSameName, releaseOf } from '@/lib/inventory/plugins/description';
 import type { PluginFile } from '@/lib/inventory/plugins/schemas';
 import { fitsBuild, withLines } from '@/lib/operations/plugins/findings';

@@ -1,7 +1,7 @@
 import { cannotTellGateFindings } from '@/lib/cluster/rollout/gate-findings';
-import type { Finding } from '@/lib/core/finding';
-import { hasMajority } from '@/lib/core/majority';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { hasMajority } from '@/lib/core/topology/majority';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import { nodesOn } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

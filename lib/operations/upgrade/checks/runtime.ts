@@ -1,6 +1,6 @@
-import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import { AppError } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -11,8 +11,8 @@ import {
   requireStopped,
 } from '@/lib/cluster/installations/replacement-state';
 import { quote, shell } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { binariesOf, tracesIn } from '@/lib/operations/metadata-backup/package-files';
 import type { HostContext, PreflightContext } from '@/lib/runs/action';

@@ -1,6 +1,6 @@
 import { upgradeNoSpace } from '@/lib/cluster/installations/new-programs';
-import { AppError } from '@/lib/core/errors';
-import { mentionsError } from '@/lib/core/system-errors';
+import { AppError } from '@/lib/core/errors/errors';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import type { Text } from '@/lib/core/text';
 import { BUSY, WRONG_PACKAGE } from './upgrade-script';
 

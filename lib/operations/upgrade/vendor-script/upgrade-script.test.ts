@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
-import { sha256 } from '@/lib/core/sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { runControllerIn } from '@/lib/testing/local-controller';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Change } from '@/lib/core/subjects';
-import { subjects } from '@/lib/core/subjects';
+import type { Change } from '@/lib/core/changes/subjects';
+import { subjects } from '@/lib/core/changes/subjects';
 import { announce, announceRows, followChanges } from './announce';
 import { type Rows, tablesIn } from './tables';
 

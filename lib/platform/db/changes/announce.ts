@@ -1,6 +1,6 @@
 // Tells open pages which subjects have changed. A write to the database announces itself.
 import { singleton } from '@/lib/core/singleton';
-import { type Change, merged, type Subject, subjects } from '@/lib/core/subjects';
+import { type Change, merged, type Subject, subjects } from '@/lib/core/changes/subjects';
 import type { Prisma } from '../generated/client';
 import type { Rows, Tables } from './tables';
 

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { databaseProblem, databaseReadOnly, databaseUnreachable, toAppError } from '@/lib/core/errors';
+import { databaseProblem, databaseReadOnly, databaseUnreachable, toAppError } from '@/lib/core/errors/errors';
 import { healthz } from '@/lib/monitoring/status/healthz';
 import { newDataDir } from '@/lib/testing/empty-database';
 import { freePort, type Postgresql, startPostgresql } from '@/lib/testing/postgresql';

@@ -1,5 +1,5 @@
 import type { Client } from 'pg';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { WRITE_LOCK } from '@/server/database/postgresql.mjs';
 import { appliedMigrations } from '@/server/database/postgresql-migrate.mjs';
 

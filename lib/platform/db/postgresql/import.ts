@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import Database from 'libsql';
 import type { Client } from 'pg';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { type Column, readRows, tablesOf } from '@/server/database/postgresql-export.mjs';
 
 /** Below PostgreSQL's limit of 65,535 parameters, and small enough for long plans. */

@@ -1,6 +1,6 @@
 // The one row that says which Deck is active. Only the database's clock decides when a lease ends.
 import type { Client } from 'pg';
-import type { Lease } from '@/lib/core/lease';
+import type { Lease } from '@/lib/core/access/lease';
 import { KEY_MARK } from '@/lib/platform/secrets/key-file';
 import { writeAutomaticBackup } from '@/server/database/backup.mjs';
 import {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import type { Client } from 'pg';
-import { AppError } from '@/lib/core/errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { describeUrl, withConnection } from '@/server/database/postgresql.mjs';
 import { applyPending } from '@/server/database/postgresql-migrate.mjs';
 import { beginExclusive } from './exclusive';

@@ -5,7 +5,7 @@ import { mountOf } from '@/lib/cluster/installations/containers/mounts';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { isMountable } from '@/lib/core/topology/mountable';
 import { skipHost } from '../learn';
 import { withSources } from '../outside-run';

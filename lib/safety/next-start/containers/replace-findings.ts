@@ -8,10 +8,10 @@ import { trySettings } from '@/lib/cluster/installations/containers/try-settings
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { findingOf } from '@/lib/core/errors';
-import { asked, type Finding } from '@/lib/core/finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import { asked, type Finding } from '@/lib/core/findings/finding';
 import { formatBytes } from '@/lib/core/format/units';
-import { finding } from '@/lib/core/make-finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import { unmetNeeds } from '@/lib/runs/needs';
 import type { Sources } from '../sources';

@@ -1,7 +1,7 @@
 // Which restored rows a retention policy deletes. Pure.
 import { type RetentionFate, retentionFate } from '@/lib/cluster/time-partitions/expiry';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';
 import type { RetentionPolicy } from '@/lib/protocols/dolphindb/retention';

@@ -1,8 +1,8 @@
 // What a restore does not bring back. The review and the run's result use the same words. Pure.
 import { dequal } from 'dequal';
 import { joined } from '@/lib/cluster/workloads/words';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { counted, type Remedy, type Text } from '@/lib/core/text';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';
 import { type RetentionPolicy, setRetentionCall } from '@/lib/protocols/dolphindb/retention';

@@ -1,6 +1,6 @@
 // What the review says about catalog names and about gaps in the restore point. Pure.
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import { hasCatalogs } from '@/lib/protocols/dolphindb/catalogs';
 import { some } from '@/lib/table-backups/backup/names';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isHazard } from '@/lib/core/finding';
+import { isHazard } from '@/lib/core/findings/finding';
 import { expiryFindings } from './expiry';
 import { gapFindings, type Present } from './gaps';
 import { surroundingFindings } from './review';

@@ -1,8 +1,8 @@
 // The part of a table restore's review that concerns what surrounds the tables.
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';
 import { nodeTime } from '@/lib/protocols/dolphindb/scheduled-jobs';
 import type { DatabaseFacts } from '@/lib/protocols/dolphindb/table-restore';

@@ -4,9 +4,9 @@ import { ChangePasswordButton } from '@/components/operations/deploy/new-passwor
 import { Panel } from '@/components/ui/panel';
 import { AccountsView } from '@/components/workspace/accounts/accounts-view';
 import { passwordRules } from '@/lib/cluster/records/password';
-import { can } from '@/lib/core/access';
+import { can } from '@/lib/core/access/access';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';

@@ -5,7 +5,7 @@ import { TakeBackup } from '@/components/operations/metadata-backup/take-backup'
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { formatBytes } from '@/lib/core/format/units';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { usableHosts } from '@/lib/inventory/hosts/visible';

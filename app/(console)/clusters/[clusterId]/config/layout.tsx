@@ -4,7 +4,7 @@ import { ReviewDialog } from '@/components/operations/configure/review-dialog';
 import { SubTabs } from '@/components/operations/configure/sub-tabs';
 import { Notice } from '@/components/ui/notice';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import { navigation } from '@/lib/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';

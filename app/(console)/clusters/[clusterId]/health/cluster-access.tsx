@@ -3,7 +3,7 @@ import { CertificatesPanel } from '@/components/cluster/connections/certificates
 import { RejectedLogins } from '@/components/cluster/connections/rejected-logins';
 import { shownCertificates } from '@/lib/cluster/records/certificates';
 import { rejectedLogins, rejectedText } from '@/lib/cluster/records/rejected-logins';
-import { hasRole, type RoleName } from '@/lib/core/roles';
+import { hasRole, type RoleName } from '@/lib/core/access/roles';
 
 // Both parts read only Deck's own records, so they also show while the cluster is down.
 

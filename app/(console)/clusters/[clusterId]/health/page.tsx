@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { HealthPage } from '@/components/health/health-page';
 import { WriteProbe } from '@/components/health/write-probe';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { isWriteProbeOn } from '@/lib/health/write-probe';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';

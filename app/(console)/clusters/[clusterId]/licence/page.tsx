@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { LicencePage } from '@/components/operations/licence/licence-page';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listLicences } from '@/lib/inventory/licences/licences';
 

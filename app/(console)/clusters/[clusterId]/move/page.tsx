@@ -6,9 +6,9 @@ import { ClientSteps, RecreatePanel } from '@/components/table-backups/move/next
 import { TargetForm } from '@/components/table-backups/move/target-form';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { can } from '@/lib/core/access';
+import { can } from '@/lib/core/access/access';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { moveTargets, moveView } from '@/lib/table-backups/move/view';

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { StreamsPage } from '@/components/monitoring/streams/streams-page';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
 

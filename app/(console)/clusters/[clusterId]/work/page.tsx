@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { ActivityView } from '@/components/workspace/jobs/activity-view';
 import { WorkloadView } from '@/components/workspace/workload/workload-view';
 import { seesAllScripts } from '@/lib/cluster/records/query-access';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';

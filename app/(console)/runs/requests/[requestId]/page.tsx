@@ -16,7 +16,7 @@ import { clusterOfRequest, getRequest } from '@/lib/change-control/queries';
 import { openStates } from '@/lib/change-control/store';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { actorOf, pageUser } from '@/lib/identity/auth/session';
 
 export const metadata: Metadata = { title: 'Request · 申请' };

@@ -7,7 +7,7 @@ import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { storedRehearsal } from '@/lib/cluster/compatibility/check';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listDrills, newestPoint } from '@/lib/table-backups/restore/drill-report';
 import type { ClusterPageProps, SearchProps } from '../../../../page-props';

@@ -3,7 +3,7 @@ import { CopiesPanel } from '@/components/table-backups/offsite/copies-panel';
 import { PolicyStates } from '@/components/table-backups/offsite/policy-states';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { can } from '@/lib/core/access';
+import { can } from '@/lib/core/access/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';

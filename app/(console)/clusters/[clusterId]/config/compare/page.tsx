@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { CompareClusters } from '@/components/operations/configure/compare-clusters';
 import { listClusters } from '@/lib/cluster/records/queries';
-import { can } from '@/lib/core/access';
+import { can } from '@/lib/core/access/access';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps, SearchProps } from '../../../../page-props';
 

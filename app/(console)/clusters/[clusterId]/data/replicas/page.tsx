@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { ReplicasPage } from '@/components/operations/replicas/replicas-page';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';

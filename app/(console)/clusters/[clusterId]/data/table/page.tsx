@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { TableView } from '@/components/workspace/data/table-view';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { TableRef } from '@/lib/workspace/data/types';
 import type { ClusterPageProps, SearchProps } from '../../../../page-props';

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { z } from 'zod';
 import { ReportsPage } from '@/components/health/reports/reports-page';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { reportsView } from '@/lib/health/reports/queries';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../../cluster';

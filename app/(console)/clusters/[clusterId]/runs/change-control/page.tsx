@@ -9,7 +9,7 @@ import { locksDirectChanges } from '@/lib/change-control/direct-changes';
 import { listRequests } from '@/lib/change-control/queries';
 import { rulesOf } from '@/lib/change-control/rules';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';

@@ -9,7 +9,7 @@ import { listWaivers } from '@/lib/change-control/waivers';
 import { storedRow } from '@/lib/cluster/compatibility/check';
 import { oldVersionFindings } from '@/lib/cluster/compatibility/findings';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';

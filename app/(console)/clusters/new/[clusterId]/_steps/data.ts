@@ -1,5 +1,5 @@
 import type { ClusterView } from '@/lib/cluster/records/schemas';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding } from '@/lib/core/findings/finding';
 import type { WizardSlug } from '@/lib/operations/deploy/wizard-steps';
 
 /** The data passed to every wizard step. */

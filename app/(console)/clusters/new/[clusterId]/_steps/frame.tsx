@@ -11,7 +11,7 @@ import { Notice } from '@/components/ui/notice';
 import { PageHeader } from '@/components/ui/panel';
 import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { getT } from '@/lib/core/i18n/locale';
-import { mergeFindings } from '@/lib/core/merge-findings';
+import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';

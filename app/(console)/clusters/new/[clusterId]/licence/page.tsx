@@ -1,8 +1,8 @@
 import { LicenceForm } from '@/components/operations/deploy/licence-form';
 import { RunStep } from '@/components/operations/deploy/run-step';
 import { Notice } from '@/components/ui/notice';
-import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf } from '@/lib/core/errors/errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { getT } from '@/lib/core/i18n/locale';
 import { listLicences } from '@/lib/inventory/licences/licences';
 import { type Licence, parseLicence } from '@/lib/inventory/licences/parse';

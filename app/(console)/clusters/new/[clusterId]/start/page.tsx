@@ -10,7 +10,7 @@ import { Panel } from '@/components/ui/panel';
 import { nodeStates } from '@/lib/cluster/installations/sessions/node-states';
 import { passwordRules } from '@/lib/cluster/records/password';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
+import { hasRole } from '@/lib/core/access/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { openDeployment } from '@/lib/operations/deploy/step-state';
 import type { ClusterPageProps } from '../../../../page-props';

@@ -1,4 +1,4 @@
-import { sha256 } from './sha256';
+import { sha256 } from '@/lib/core/hashes/sha256';
 
 /** Deck drops only objects with these names. */
 export const STAGING_TABLE = /_restoring_[0-9a-f]{8}$/;

@@ -1,4 +1,4 @@
-import type { Remedy, Text } from './text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 /** Returns whether a system error's code or message stands for a failed name lookup. */
 export const isLookupFailure = (systemError = ''): boolean => /ENOTFOUND|EAI_\w+/.test(systemError);

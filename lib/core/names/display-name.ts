@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { expecting } from './input/rule';
+import { expecting } from '@/lib/core/input/rule';
 
 /** Line breaks, other control characters, and those that reverse the text after them. */
 const CONTROL = /[\p{Cc}\u2028-\u202E\u2066-\u2069]/u;

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { databaseUnreachable } from './errors';
-import { fetchJson } from './http/fetch-json';
+import { databaseUnreachable } from '@/lib/core/errors/errors';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { noteAvailability, unavailableReason } from './unavailable';
 
 afterEach(() => vi.unstubAllGlobals());

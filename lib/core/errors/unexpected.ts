@@ -1,4 +1,4 @@
-import { singleton } from './singleton';
+import { singleton } from '@/lib/core/singleton';
 
 /** A poll that keeps failing in the same way gets one entry for this long. */
 const REPEAT_MS = 60_000;

@@ -1,8 +1,8 @@
-import type { CannotTell } from './cannot-tell';
-import type { Finding } from './finding';
-import { finding } from './make-finding';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
+import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { isDiskFull } from './system-errors';
-import { joinTexts, type Remedy, type Text } from './text';
+import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { logUnexpected, noteUnexpected } from './unexpected';
 
 /**

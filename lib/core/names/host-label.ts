@@ -1,4 +1,4 @@
-import { groupBy } from './group-by';
+import { groupBy } from '@/lib/core/group-by';
 
 interface Host {
   address: string;

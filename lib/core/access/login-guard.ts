@@ -1,6 +1,6 @@
-import { untilAborted } from './async/until-aborted';
-import { singleton } from './singleton';
-import type { Remedy } from './text';
+import { untilAborted } from '@/lib/core/async/until-aborted';
+import { singleton } from '@/lib/core/singleton';
+import type { Remedy } from '@/lib/core/text';
 
 export type LoginKind = 'dolphindb' | 'ssh' | 'sudo';
 

@@ -1,5 +1,5 @@
 import type { CheckName } from './cannot-tell';
-import type { Remedy, Text } from './text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 export type Severity = 'error' | 'warning' | 'info';
 
@@ -36,7 +36,7 @@ export interface Finding {
   check?: CheckName;
 }
 
-/** A finding that a review asks the user to accept. `lib/core/consent.ts` decides whether they have. */
+/** A finding that a review asks the user to accept. `lib/core/findings/consent.ts` decides whether they have. */
 export interface Question extends Finding {
   /** By acknowledging it, by also typing a confirmation word, or by confirming a fact that Deck cannot check. */
   accept: 'read' | 'word' | 'answer';

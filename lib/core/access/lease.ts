@@ -1,5 +1,5 @@
 // This process's lease to act as the active Deck. Leases exist only with PostgreSQL (ADR 048).
-import { singleton } from './singleton';
+import { singleton } from '@/lib/core/singleton';
 
 export interface Lease {
   /** Identifies the database, so that unrelated Decks on the same host do not stop each other's commands. */

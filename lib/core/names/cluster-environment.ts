@@ -1,4 +1,4 @@
-import type { Text } from './text';
+import type { Text } from '@/lib/core/text';
 
 /** A fixed list, so that no spelling of production can go unrecognised. */
 export const ENVIRONMENTS = ['production', 'disaster-recovery', 'staging', 'test', 'development'] as const;

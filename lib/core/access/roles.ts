@@ -1,4 +1,4 @@
-import type { Text } from './text';
+import type { Text } from '@/lib/core/text';
 
 /** Roles in rising order: a viewer reads, an operator also runs operations, an administrator also manages users, credentials and settings. */
 export const roles = ['viewer', 'operator', 'administrator'] as const;

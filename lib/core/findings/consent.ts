@@ -1,6 +1,6 @@
 // A consent is a list of tokens, each CODE[@SUBJECT][:STAKE]. The stake is a digest of all that a question covers, or
 // one item of it (ADR 090).
-import { digestOf } from './digest';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { type Finding, isHazard, isQuestion, type Question } from './finding';
 
 /** What a user answers to a review. */

@@ -1,5 +1,5 @@
 // The ways in which Deck reads a server's replies, as far as a scratch table can test them (ADR 088).
-import type { Remedy, Text } from './text';
+import type { Remedy, Text } from '@/lib/core/text';
 
 interface Reader {
   title: Text;

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { absentTest } from './commands/hidden-path';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { endsWithError, errorEnding, isDiskFull, isSystemError, mentionsError } from './system-errors';
 
 test.each([
@@ -58,7 +58,7 @@ const MATCHER = new RegExp(
   'i',
 );
 const EXEMPT = [
-  'core/system-errors.ts',
+  'core/errors/system-errors.ts',
   'testing/',
   // Signatures of whole lines in DolphinDB's logs.
   'core/diagnosis/',

@@ -1,4 +1,4 @@
-import { AppError } from './errors';
+import { AppError } from '@/lib/core/errors/errors';
 import { hasRole, type RoleName, roleNames, roles } from './roles';
 
 /** What a user or token may do. On a cluster, the higher of `deck` and the cluster's entry applies. */

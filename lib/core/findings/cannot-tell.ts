@@ -1,5 +1,5 @@
 // A check ends in yes, no or "cannot tell" (ADR 087).
-import type { Text } from './text';
+import type { Text } from '@/lib/core/text';
 
 interface WaivableCheck {
   /** Completes "Deck cannot tell …" and "Deck 无法判断…". */

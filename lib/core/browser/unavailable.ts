@@ -1,7 +1,7 @@
 // In the browser: why Deck does not serve requests, if it has said so. Its database may be down, it is a standby, or
 // it was updated.
-import type { FetchError } from './http/fetch-json';
-import type { Remedy, Text } from './text';
+import type { FetchError } from '@/lib/core/http/fetch-json';
+import type { Remedy, Text } from '@/lib/core/text';
 
 export interface Unavailable {
   code: string;
