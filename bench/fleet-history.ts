@@ -1,5 +1,5 @@
-import { groupBy } from '@/lib/core/group-by';
 import { indexNextRange } from '@/lib/audit-search/search-index';
+import { groupBy } from '@/lib/core/group-by';
 import { blockStart, HOURS, MINUTES, TEN_MINUTES } from '@/lib/monitoring/status/history-blocks';
 import { encodeBlock } from '@/lib/monitoring/status/history-codec';
 import { databaseProvider, db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { addressProblem } from '@/components/shell/address-problem';
 import { shownError } from '@/components/form/use-request';
+import { addressProblem } from '@/components/shell/address-problem';
 import { gatewayError } from '@/lib/core/http/gateway-error';
 
 test('a proxy’s status names its setting, and other statuses are not blamed on a proxy', () => {

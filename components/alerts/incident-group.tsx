@@ -3,8 +3,8 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
-import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { IncidentTable } from './incident-table';
 import { useRules } from './rule-texts';
 

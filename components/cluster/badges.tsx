@@ -2,8 +2,8 @@
 
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { counted, type Text } from '@/lib/core/text';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import type { RaftMembers } from '@/lib/monitoring/status/types';
 import { type QuorumMargin, quorumMargin } from '@/lib/state/condition';
 

@@ -9,8 +9,8 @@ import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/u
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
-import type { Environment } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { HealthSummary } from '@/lib/health/types';
 import { goesAsPlanned } from '@/lib/monitoring/overview/cluster-state';

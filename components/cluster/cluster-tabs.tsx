@@ -1,8 +1,8 @@
 'use client';
 
 import { usePathname } from 'next/navigation';
-import { PageTabs } from '@/components/shell/page-tabs';
 import { StatusAge } from '@/components/monitoring/status/status-age';
+import { PageTabs } from '@/components/shell/page-tabs';
 import { cx } from '@/components/ui/cx';
 import { lazily } from '@/components/ui/lazily';
 import { LinkTabs } from '@/components/ui/link-tabs';

@@ -2,8 +2,8 @@
 import { type Query, QueryClient } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useEffect, useTransition } from 'react';
-import { retryPage } from '@/lib/core/http/retry-page';
 import { type Change, concerns, merged, type SentChange } from '@/lib/core/changes/subjects';
+import { retryPage } from '@/lib/core/http/retry-page';
 import { outdatesPage } from './page-subjects';
 import { tabTime } from './tab-clock';
 

@@ -1,5 +1,5 @@
-import { fetchJson, fetchOk } from '@/lib/core/http/fetch-json';
 import type { InputOf, RequestName, ResultOf } from '@/lib/api/requests';
+import { fetchJson, fetchOk } from '@/lib/core/http/fetch-json';
 import { outdate } from './outdate';
 
 /** Returns the address of a GET request or an upload, for a link or a stream. A list repeats its parameter. */

@@ -3,10 +3,10 @@
 import { startTransition, useState } from 'react';
 import type { ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';
+import type { InputOf, RequestName, ResultOf, SaveName } from '@/lib/api/requests';
 import { requestPath } from '@/lib/change-control/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { InputOf, RequestName, ResultOf, SaveName } from '@/lib/api/requests';
 import { renderChangedPage } from './outdate';
 import { post } from './requests';
 import { shownError } from './use-request';

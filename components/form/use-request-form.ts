@@ -2,8 +2,8 @@
 
 import type { FieldValues } from 'react-hook-form';
 import type { ShownError } from '@/components/ui/error-notice';
-import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Replaced, RequestName, ResultOf, SaveName } from '@/lib/api/requests';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { post } from './requests';
 import { type Noted, type Outcomes, useAction } from './use-action';
 import { type Checks, type Fields, useFields } from './use-fields';

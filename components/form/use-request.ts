@@ -1,8 +1,8 @@
 import { skipToken, type UseQueryOptions, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { offline, type ShownError } from '@/components/ui/error-notice';
+import type { InputOf, RequestName, ResultOf } from '@/lib/api/requests';
 import type { FetchError } from '@/lib/core/http/fetch-json';
 import { gatewayError } from '@/lib/core/http/gateway-error';
-import type { InputOf, RequestName, ResultOf } from '@/lib/api/requests';
 import { post, read } from './requests';
 
 type Options<N extends RequestName> = Partial<UseQueryOptions<ResultOf<N>>>;

@@ -2,9 +2,9 @@
 
 import { useRef } from 'react';
 import type { Outdated } from '@/components/ui/conflict';
+import type { Replaced, ResultOf, SaveName } from '@/lib/api/requests';
 import { canonicalJson } from '@/lib/core/changes/differences';
 import { versionOf } from '@/lib/core/changes/versions';
-import type { Replaced, ResultOf, SaveName } from '@/lib/api/requests';
 import { post } from './requests';
 import type { Action, Noted } from './use-action';
 import { shownError } from './use-request';

@@ -9,8 +9,8 @@ import { PlaceContext } from '@/components/ui/form';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { setupAction, signInAction } from '@/lib/page-data/sign-in-actions';
 import { passwordHelp } from '@/lib/identity/auth/password-rules';
+import { setupAction, signInAction } from '@/lib/page-data/sign-in-actions';
 
 interface Props {
   /** It creates the first administrator. */

@@ -1,6 +1,6 @@
 import { Notice } from '@/components/ui/notice';
-import { getT } from '@/lib/core/i18n/locale';
 import type { RoleName } from '@/lib/core/access/roles';
+import { getT } from '@/lib/core/i18n/locale';
 import type { Text } from '@/lib/core/text';
 import type { OwnState } from '@/lib/monitoring/status/own-state';
 

@@ -1,8 +1,8 @@
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { holdSummary, RECOVERY_PATH } from '@/lib/deck-recovery/restore/words';
 import { getT } from '@/lib/core/i18n/locale';
+import { holdSummary, RECOVERY_PATH } from '@/lib/deck-recovery/restore/words';
 
 /** Shown to everyone, because their tokens and requests wait too. */
 export async function RestoreNotice({ count, mayConfirm }: { count: number; mayConfirm: boolean }) {

@@ -1,9 +1,9 @@
 'use client';
 
 import { type ReactNode, useSyncExternalStore } from 'react';
+import { onUnavailable, unavailableReason } from '@/lib/core/browser/unavailable';
 import { useT } from '@/lib/core/i18n/client';
 import type { Remedy, Text } from '@/lib/core/text';
-import { onUnavailable, unavailableReason } from '@/lib/core/browser/unavailable';
 import { AtFields } from './at-fields';
 import { CodeLink } from './code-link';
 import type { Outdated } from './conflict';

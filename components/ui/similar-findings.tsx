@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react';
 import type { Finding } from '@/lib/core/findings/finding';
-import { useT } from '@/lib/core/i18n/client';
 import { subjectOf } from '@/lib/core/findings/merge-findings';
+import { useT } from '@/lib/core/i18n/client';
 
 const MAX_NAMES = 12;
 

@@ -8,10 +8,10 @@ import { ReviewDialog } from '@/components/operations/configure/review-dialog';
 import AddNodesDialog from '@/components/operations/scaling/add-nodes-dialog';
 import ChangeDialog from '@/components/operations/scaling/change-dialog';
 import SitesDialog from '@/components/operations/scaling/sites-dialog';
+import { setTabValue } from '@/lib/core/browser/tab-storage';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { emptySession } from '@/lib/core/config/edit-session';
 import { AppError } from '@/lib/core/errors/errors';
-import { setTabValue } from '@/lib/core/browser/tab-storage';
 import { show } from './deck';
 import { nodeDialog, reviewShowing } from './scaling';
 

@@ -12,10 +12,10 @@ import { tabQueries } from '@/components/form/outdate';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { LiveProvider } from '@/components/monitoring/status/live-provider';
 import { ToastProvider } from '@/components/ui/toast';
-import { toResponse } from '@/lib/core/http/http';
-import { LocaleProvider } from '@/lib/core/i18n/client';
 import { queryOf } from '@/lib/api/parse';
 import { requestNamed } from '@/lib/api/requests';
+import { toResponse } from '@/lib/core/http/http';
+import { LocaleProvider } from '@/lib/core/i18n/client';
 
 /** What each request returns once its input is valid, or a function that returns or throws it. Others never answer. */
 export type Answers = Record<string, unknown>;

@@ -6,9 +6,9 @@ import { ConnectionBanner } from '@/components/cluster/connections/connection-ba
 import { outdate } from '@/components/form/outdate';
 import { AddHosts } from '@/components/inventory/hosts/add-hosts';
 import { ConnectivityCheck } from '@/components/inventory/hosts/connectivity-check';
+import { forBrowser } from '@/lib/api/subjects';
 import { AppError } from '@/lib/core/errors/errors';
 import { atField } from '@/lib/core/input/at-field';
-import { forBrowser } from '@/lib/api/subjects';
 import { expandPorts } from '@/lib/inventory/hosts/port-list';
 import { show } from './deck';
 

@@ -9,8 +9,8 @@ import { outdatesPage } from '@/components/form/page-subjects';
 import { useRequest } from '@/components/form/use-request';
 import { useRequestForm } from '@/components/form/use-request-form';
 import { TextField } from '@/components/ui/field';
-import { AppError } from '@/lib/core/errors/errors';
 import { versionOf } from '@/lib/core/changes/versions';
+import { AppError } from '@/lib/core/errors/errors';
 import { show } from './deck';
 
 const patient = { timeout: 30_000 };

@@ -11,10 +11,10 @@ import { OperationDialog } from '@/components/operations/review/operation-dialog
 import { useStart } from '@/components/operations/review/use-start';
 import { MarkedDialogs } from '@/components/ui/dialog';
 import { TextField } from '@/components/ui/field';
+import { requestNamed } from '@/lib/api/requests';
+import type { Subject } from '@/lib/core/changes/subjects';
 import { AppError } from '@/lib/core/errors/errors';
 import { finding } from '@/lib/core/findings/make-finding';
-import type { Subject } from '@/lib/core/changes/subjects';
-import { requestNamed } from '@/lib/api/requests';
 import { type Sent, show } from './deck';
 
 const said = (en: string) => ({ en, zh: en });

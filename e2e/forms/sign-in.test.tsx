@@ -4,13 +4,13 @@ import { userEvent } from '@testing-library/user-event';
 import { UnrecognizedActionError } from 'next/dist/client/components/unrecognized-action-error';
 import { expect, test, vi } from 'vitest';
 import AuthError from '@/app/(auth)/error';
-import { AuthForm } from '@/components/shell/auth-form';
 import { CodeForm } from '@/components/identity/sign-in/code-form';
 import { LdapForm } from '@/components/identity/sign-in/ldap-form';
 import { TokensPanel } from '@/components/identity/tokens/tokens-panel';
+import { AuthForm } from '@/components/shell/auth-form';
 import { AppError } from '@/lib/core/errors/errors';
-import { secondStepAction, setupAction, signInAction } from '@/lib/page-data/sign-in-actions';
 import { validateLdap } from '@/lib/identity/sign-in/validate';
+import { secondStepAction, setupAction, signInAction } from '@/lib/page-data/sign-in-actions';
 import { show } from './deck';
 
 vi.mock('@/lib/page-data/sign-in-actions', () => ({

@@ -7,8 +7,8 @@ import { LimitsDialog } from '@/components/workspace/accounts/limits-dialog';
 import { ChangeRights } from '@/components/workspace/accounts/rights-of';
 import ExtendDialog from '@/components/workspace/data/partitions/extend-dialog';
 import { OwnAccountsPanel } from '@/components/workspace/own-accounts/own-accounts-panel';
-import { versionOf } from '@/lib/core/changes/versions';
 import { requestNamed } from '@/lib/api/requests';
+import { versionOf } from '@/lib/core/changes/versions';
 import { savedRights } from '@/lib/workspace/accounts/saved';
 import { type Sent, show } from './deck';
 

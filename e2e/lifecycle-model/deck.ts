@@ -1,7 +1,7 @@
 // Asks Deck for runs through the same review as its pages, and interrupts them.
 import { examineIntent, type Intent } from '@/lib/change-control/intent';
-import { tokensOf } from '@/lib/core/findings/consent';
 import { isAppError } from '@/lib/core/errors/errors';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { forbids, isQuestion } from '@/lib/core/findings/finding';
 import { allActions } from '@/lib/registry/actions';
 import type { Action, ActionContext } from '@/lib/runs/action';

@@ -4,8 +4,8 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { startChangeControl } from '@/lib/change-control/boot';
 import { saveRules } from '@/lib/change-control/save-rules';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/observe/fresh';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setupRecords } from '@/lib/operations/scaling/record';
 import { setSetupStore } from '@/lib/operations/scaling/setup-store';
 import { db } from '@/lib/platform/db/client';

@@ -2,9 +2,9 @@
 import { vi } from 'vitest';
 import { answersFor } from '@/lib/alerts/incidents/answers';
 import { startChangeControl } from '@/lib/change-control/boot';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import * as fresh from '@/lib/cluster/observe/fresh';
 import { registerReaders } from '@/lib/cluster/observe/unfinished';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors/errors';
 import { observedState } from '@/lib/monitoring/last-known/observed';
 import * as outlook from '@/lib/operations/review/resume-outlook';

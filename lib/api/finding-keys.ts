@@ -1,6 +1,6 @@
 import { tokenOf } from '@/lib/core/findings/consent';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { type Finding, isQuestion, type Question } from '@/lib/core/findings/finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 
 /** Returns what to print after --accept. If nothing depends on the data, one code serves for all nodes. */
 export const flagOf = (item: Question): string => (item.covers ? tokenOf(item) : item.rule);

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { Change } from '@/lib/core/changes/subjects';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { requireUnlocked } from '@/lib/identity/auth/exemption';
 import { authorize, requireAnywhere } from '@/lib/identity/auth/scope';
 import type { SessionUser } from '@/lib/identity/auth/session';

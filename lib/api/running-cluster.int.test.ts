@@ -1,9 +1,9 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { processesOf } from '@/e2e/support/hosts';
-import { closeAfter } from '@/lib/core/async/closing';
-import type { RoleName } from '@/lib/core/access/roles';
 import { runClient } from '@/lib/cli/client/main';
 import { readArguments } from '@/lib/cli/commands/arguments';
+import type { RoleName } from '@/lib/core/access/roles';
+import { closeAfter } from '@/lib/core/async/closing';
 import { checkNow } from '@/lib/health/check-now';
 import { verdictMetricsText } from '@/lib/health/metrics';
 import { statusHub } from '@/lib/monitoring/status/hub';

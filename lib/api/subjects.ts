@@ -1,7 +1,7 @@
 import 'server-only';
 import { type Access, can } from '@/lib/core/access/access';
-import { singleton } from '@/lib/core/singleton';
 import type { Change, SentChange, Subject } from '@/lib/core/changes/subjects';
+import { singleton } from '@/lib/core/singleton';
 import type { AnyRequest } from './request';
 
 const readers = () => singleton('subject-readers', () => new Map<Subject, Set<string>>());

@@ -1,8 +1,8 @@
 import 'server-only';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
+import { versionOf } from '@/lib/core/changes/versions';
 import { AppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
-import { versionOf } from '@/lib/core/changes/versions';
 import { invalidField } from './parse';
 import { type AnyRequest, type Caller, pathFields } from './request';
 

@@ -1,13 +1,13 @@
 // @needs hosts=0
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
-import { tokenOf, tokensOf } from '@/lib/core/findings/consent';
-import { AppError } from '@/lib/core/errors/errors';
-import { type Finding, forbids } from '@/lib/core/findings/finding';
-import { finding } from '@/lib/core/findings/make-finding';
 import { resume } from '@/lib/cli/client/runs';
 import { startOperation as startFromCommand } from '@/lib/cli/client/start';
+import { AppError } from '@/lib/core/errors/errors';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
+import { tokenOf, tokensOf } from '@/lib/core/findings/consent';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type RuleContext, registerRule } from '@/lib/runs/rules';

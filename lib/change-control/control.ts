@@ -1,7 +1,7 @@
 import 'server-only';
 import type { Finding } from '@/lib/core/findings/finding';
-import { zoned } from '@/lib/core/format/zones';
 import { finding } from '@/lib/core/findings/make-finding';
+import { zoned } from '@/lib/core/format/zones';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { takesDown } from '@/lib/runs/footprint';

@@ -2,9 +2,9 @@ import 'server-only';
 import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
 import { fullAccess } from '@/lib/core/access/access';
+import { refusalOf } from '@/lib/core/errors/errors';
 import { forRole } from '@/lib/core/findings/cannot-tell-findings';
 import { tokensOf, wordFor } from '@/lib/core/findings/consent';
-import { refusalOf } from '@/lib/core/errors/errors';
 import { forbids } from '@/lib/core/findings/finding';
 import { requireMaintenanceRole } from '@/lib/operations/maintenance/role';
 import {

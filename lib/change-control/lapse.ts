@@ -1,8 +1,8 @@
 // What Deck's own records say against an open request. The scheduler asks at every tick, so nothing that takes access
 // away needs to know of requests.
 import 'server-only';
-import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import type { RoleName } from '@/lib/core/access/roles';
+import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { isTokenWaiting } from '@/lib/identity/tokens/authenticate';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

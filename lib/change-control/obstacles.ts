@@ -1,7 +1,7 @@
 // What stands between a user and an advised step. It is only a forecast: the guard decides when the run is queued.
 import 'server-only';
-import { isAppError } from '@/lib/core/errors/errors';
 import { hasRole, type RoleName, roleNames } from '@/lib/core/access/roles';
+import { isAppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { type Kind, operations } from '@/lib/registry/kinds';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { environmentOf } from '@/lib/core/names/cluster-environment';
-import { hideSecrets } from '@/lib/core/config/secret-values';
 import { hasRole, type RoleName } from '@/lib/core/access/roles';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { environmentOf } from '@/lib/core/names/cluster-environment';
 import { db } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import type { RequestRef, RequestState, RequestSummary, RequestView } from './schemas';

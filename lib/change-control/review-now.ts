@@ -1,7 +1,7 @@
 import 'server-only';
 import { isNotVisible } from '@/lib/core/access/access';
-import { unapproved } from '@/lib/core/findings/consent';
 import { isAppError } from '@/lib/core/errors/errors';
+import { unapproved } from '@/lib/core/findings/consent';
 import type { Finding } from '@/lib/core/findings/finding';
 import { publicError } from '@/lib/core/http/http';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';

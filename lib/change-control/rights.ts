@@ -1,7 +1,7 @@
 import 'server-only';
 import { can, roleOn } from '@/lib/core/access/access';
-import type { AppError } from '@/lib/core/errors/errors';
 import type { RoleName } from '@/lib/core/access/roles';
+import type { AppError } from '@/lib/core/errors/errors';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { tokenActor } from '@/lib/identity/tokens/authenticate';
 import type { Actor } from '@/lib/platform/audit/write';

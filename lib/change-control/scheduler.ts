@@ -1,8 +1,8 @@
 import 'server-only';
-import { tokensOf, unapproved } from '@/lib/core/findings/consent';
-import { AppError, isAppError, isDatabaseCode, toAppError } from '@/lib/core/errors/errors';
-import { logger } from '@/lib/core/logger';
 import type { RoleName } from '@/lib/core/access/roles';
+import { AppError, isAppError, isDatabaseCode, toAppError } from '@/lib/core/errors/errors';
+import { tokensOf, unapproved } from '@/lib/core/findings/consent';
+import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { factsChanged } from '@/lib/operations/review/refusal';

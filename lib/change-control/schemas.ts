@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
-import { ENVIRONMENTS } from '@/lib/core/names/cluster-environment';
+import type { RoleName } from '@/lib/core/access/roles';
 import type { Difference } from '@/lib/core/changes/differences';
 import type { Finding } from '@/lib/core/findings/finding';
 import { Moment } from '@/lib/core/input/dates';
+import { ENVIRONMENTS } from '@/lib/core/names/cluster-environment';
 import type { RemedyTarget } from '@/lib/core/remedies/target';
-import type { RoleName } from '@/lib/core/access/roles';
 import type { Text } from '@/lib/core/text';
 import type { PlanSummary, StageOutline } from '@/lib/runs/outline-view';
 import type { Freeze } from './calendar';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { differences } from '@/lib/core/changes/differences';
 import { AppError } from '@/lib/core/errors/errors';
-import { publicError } from '@/lib/core/http/http';
 import { sha256 } from '@/lib/core/hashes/sha256';
+import { publicError } from '@/lib/core/http/http';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { type CheckName, cannotTellSentence, waivableChecks } from '@/lib/core/findings/cannot-tell';
-import { AppError } from '@/lib/core/errors/errors';
 import type { RoleName } from '@/lib/core/access/roles';
+import { AppError } from '@/lib/core/errors/errors';
+import { type CheckName, cannotTellSentence, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import {

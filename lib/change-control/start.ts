@@ -1,10 +1,10 @@
 import 'server-only';
 import { readEnvironment } from '@/lib/cluster/records/environment';
-import { forRole } from '@/lib/core/findings/cannot-tell-findings';
-import type { Environment } from '@/lib/core/names/cluster-environment';
-import { isCovered } from '@/lib/core/findings/consent';
 import { isAppError } from '@/lib/core/errors/errors';
+import { forRole } from '@/lib/core/findings/cannot-tell-findings';
+import { isCovered } from '@/lib/core/findings/consent';
 import { forbids, isQuestion } from '@/lib/core/findings/finding';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import type { Consent, Review } from '@/lib/operations/operation';
 import { ENDS_WORK } from '@/lib/operations/review/ended-work';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { type CheckName, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { AppError } from '@/lib/core/errors/errors';
+import { type CheckName, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { AppError } from '@/lib/core/errors/errors';
 import type { RoleName } from '@/lib/core/access/roles';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
 import { whyRefused } from '@/lib/platform/audit/denied';
 import { type Actor, scheduleActor } from '@/lib/platform/audit/write';

@@ -1,6 +1,6 @@
-import type { ChooseAdministrator } from '@/lib/deck-recovery/restore/place-hold';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
+import type { ChooseAdministrator } from '@/lib/deck-recovery/restore/place-hold';
 import { answerTo } from './client/prompt';
 import type { Invocation } from './invocation';
 import { printable } from './printable';

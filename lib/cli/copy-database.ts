@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
+import { pick } from '@/lib/core/text';
 import { holdCopy } from '@/lib/deck-recovery/restore/hold-copy';
 import type { Held } from '@/lib/deck-recovery/restore/place-hold';
 import { heldNotes } from '@/lib/deck-recovery/restore/words';
-import { pick } from '@/lib/core/text';
 import { copyToPostgresql } from '@/lib/platform/db/copy-to-postgresql';
 import { keyFileOf } from '@/lib/platform/secrets/key-file';
 import { writeAutomaticBackup } from '@/server/database/backup.mjs';

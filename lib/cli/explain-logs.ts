@@ -3,8 +3,8 @@ import { levelOf } from '@/lib/core/diagnosis/explain';
 import { type LogFinding, LogScanner } from '@/lib/core/diagnosis/scan';
 import type { UnknownErrors } from '@/lib/core/diagnosis/unknown-errors';
 import { decodeLines } from '@/lib/core/encoding/decode-stream';
-import { show } from '@/lib/core/show';
 import { errnoText } from '@/lib/core/errors/system-errors';
+import { show } from '@/lib/core/show';
 
 /** A known problem in a log file. */
 export interface Trouble extends Omit<LogFinding, 'line' | 'lineNumber'> {

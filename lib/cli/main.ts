@@ -1,6 +1,6 @@
 import { isAppError } from '@/lib/core/errors/errors';
-import { show } from '@/lib/core/show';
 import { errnoText } from '@/lib/core/errors/system-errors';
+import { show } from '@/lib/core/show';
 import { type Locale, pick } from '@/lib/core/text';
 import { readArguments, scanArguments } from './commands/arguments';
 import { resolve } from './commands/resolve';

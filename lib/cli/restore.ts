@@ -1,9 +1,9 @@
 import { accessSync, constants, existsSync } from 'node:fs';
 import path from 'node:path';
-import { restoreBackup } from '@/lib/deck-recovery/restore/restore-backup';
-import { heldNotes } from '@/lib/deck-recovery/restore/words';
 import { AppError } from '@/lib/core/errors/errors';
 import { pick, type Text } from '@/lib/core/text';
+import { restoreBackup } from '@/lib/deck-recovery/restore/restore-backup';
+import { heldNotes } from '@/lib/deck-recovery/restore/words';
 import { isSharedDatabase } from '@/lib/platform/db/postgresql/lease-store';
 import { openDirectory } from '@/server/database/examine.mjs';
 import { lockDirectory } from '@/server/database/lock.mjs';

@@ -1,8 +1,8 @@
 import 'server-only';
 import pino from 'pino';
 import { env } from './env';
-import { singleton } from './singleton';
 import { setUnexpectedLog } from './errors/unexpected';
+import { singleton } from './singleton';
 
 /** Sends unexpected errors to the log. Importing this module calls it. */
 export const captureUnexpected = (): void =>

@@ -1,5 +1,5 @@
-import { isFuture } from '@/lib/core/time/clock';
 import type { Remedy, Text } from '@/lib/core/text';
+import { isFuture } from '@/lib/core/time/clock';
 import { gapCauses, type Need } from './gap-causes';
 import type { CheckName, CheckState, Gap, Problem } from './problem';
 import type { Area } from './types';

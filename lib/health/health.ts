@@ -1,9 +1,9 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import type { Access } from '@/lib/core/access/access';
-import { credible } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
+import { credible } from '@/lib/core/time/clock';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusOf } from '@/lib/monitoring/status/status';

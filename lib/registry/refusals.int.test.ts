@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { beforeAll, expect, test, vi } from 'vitest';
 import { tokenOf } from '@/lib/core/findings/consent';
-import { publicError } from '@/lib/core/http/http';
 import { finding } from '@/lib/core/findings/make-finding';
+import { publicError } from '@/lib/core/http/http';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';

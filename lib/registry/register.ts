@@ -1,6 +1,6 @@
 import 'server-only';
-import { observeNodes } from '@/lib/cluster/rollout/observe-nodes';
 import { registerReaders } from '@/lib/cluster/observe/unfinished';
+import { observeNodes } from '@/lib/cluster/rollout/observe-nodes';
 import { onAccessChange } from '@/lib/inventory/hosts/access-changes';
 import { fitMeasured } from '@/lib/operations/deploy/unmeasured';
 import { registerDeclaration } from '@/lib/runs/declaration';

@@ -3,8 +3,8 @@ import { parseDisk, statDisk } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import type { Finding } from '@/lib/core/findings/finding';
-import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatBytes } from '@/lib/core/format/units';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Needs } from './action';
 

@@ -1,6 +1,6 @@
+import { refusalOf } from '@/lib/core/errors/errors';
 import { withWaivers } from '@/lib/core/findings/cannot-tell-findings';
 import { isAccepted } from '@/lib/core/findings/consent';
-import { refusalOf } from '@/lib/core/errors/errors';
 import { type Finding, forbids, isQuestion } from '@/lib/core/findings/finding';
 import { singleton } from '@/lib/core/singleton';
 import { acceptedFor } from './accepted';

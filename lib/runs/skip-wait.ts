@@ -1,6 +1,6 @@
 import 'server-only';
-import { cannotTellKey } from '@/lib/core/findings/cannot-tell-findings';
 import { AppError } from '@/lib/core/errors/errors';
+import { cannotTellKey } from '@/lib/core/findings/cannot-tell-findings';
 import { whyRefused } from '@/lib/platform/audit/denied';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { callAndReply, cannotTellOf, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { asCannotTell, isAppError } from '@/lib/core/errors/errors';
+import { callAndReply, cannotTellOf, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Locale } from '@/lib/core/text';
 import type { ActionContext, Saw, Wait, WaitRunner } from './action';
 import type { Redact } from './error-view';

@@ -1,12 +1,12 @@
 // Enforces the operation table in reviews, and again whenever a run is queued.
 import 'server-only';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { activeRunOf } from '@/lib/cluster/observe/active-run';
 import { freshState } from '@/lib/cluster/observe/fresh';
 import { requestOf } from '@/lib/cluster/observe/planned';
 import { recordedLayout, recordedState } from '@/lib/cluster/observe/recorded';
 import { describeRun } from '@/lib/cluster/observe/stopped-runs';
 import { refreshUnfinished } from '@/lib/cluster/observe/unfinished';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { overStates } from '@/lib/platform/db/upgrade-states';

@@ -1,7 +1,7 @@
 // How the incidents and the advice read a state, so that both name the same cause.
 
-import { hasMajority } from '@/lib/core/topology/majority';
 import type { Text } from '@/lib/core/text';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
 import { isKnownUp, isRunning, isServing } from './condition';
 import { fails, serviceOf } from './service';

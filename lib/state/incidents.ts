@@ -1,6 +1,7 @@
 // Why the cluster does not work as it should: one incident per cause, with its consequences.
-import { majorityOf } from '@/lib/core/topology/majority';
+
 import type { Text } from '@/lib/core/text';
+import { majorityOf } from '@/lib/core/topology/majority';
 import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
 import type { Effect, Incident } from './answers';
 import { causesOf, type Found } from './causes';

@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
-import type { RoleName } from '@/lib/core/access/roles';
 import { handleApi } from '@/lib/api/handle';
+import type { RoleName } from '@/lib/core/access/roles';
 import { db } from '@/lib/platform/db/client';
 import { addToken } from './access/api';
 import type { ClusterFixture } from './access/rules';

@@ -3,12 +3,12 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable, Writable } from 'node:stream';
 import { afterAll, beforeAll, expect } from 'vitest';
-import type { RoleName } from '@/lib/core/access/roles';
 import { handleApi } from '@/lib/api/handle';
 import { Api } from '@/lib/cli/client/api';
 import type { Context } from '@/lib/cli/client/context';
 import { Output } from '@/lib/cli/client/output';
 import type { Flags } from '@/lib/cli/usage';
+import type { RoleName } from '@/lib/core/access/roles';
 import { createToken } from '@/lib/identity/tokens/tokens';
 import { db } from '@/lib/platform/db/client';
 

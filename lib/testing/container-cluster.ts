@@ -6,9 +6,9 @@ import { defaultHaSpec, type LayoutOptions } from '@/lib/core/topology/defaults'
 import { deploy } from '@/lib/operations/deploy/operation';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
+import type { Operation } from '@/lib/operations/operation';
 import { setupRecords } from '@/lib/operations/scaling/record';
 import { setSetupStore } from '@/lib/operations/scaling/setup-store';
-import type { Operation } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import { NO_OPTIONS } from '@/lib/testing/no-options';
 import { ended } from '@/lib/testing/runs/plans';

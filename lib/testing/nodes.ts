@@ -1,12 +1,12 @@
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import { movedNodes, type NodeChange } from '@/lib/core/topology/change-nodes';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
+import { decide } from '@/lib/operations/operation';
 import type { SetupFacts } from '@/lib/operations/scaling/gather-facts';
 import { movesOf } from '@/lib/operations/scaling/moves';
 import { nodes } from '@/lib/operations/scaling/operation';
 import type { SetupInput } from '@/lib/operations/scaling/schemas';
 import { changedCluster } from '@/lib/operations/scaling/target-cluster';
-import { decide } from '@/lib/operations/operation';
 import { caseOf } from './case';
 
 type Known = Pick<DeployInput, 'cluster' | 'hosts'> & Partial<DeployInput>;

@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { versionOf } from '@/lib/core/changes/versions';
 import { perform } from '@/lib/api/perform';
 import { type AnyRequest, type Caller, pathFields } from '@/lib/api/request';
 import { requestNamed } from '@/lib/api/requests';
+import { versionOf } from '@/lib/core/changes/versions';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { db } from '@/lib/platform/db/client';
 import type { ClusterFixture } from './access/rules';

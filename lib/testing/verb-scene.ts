@@ -1,11 +1,11 @@
 // Runs a command against canned responses, with or without a terminal.
 import { PassThrough } from 'node:stream';
 import { afterEach, vi } from 'vitest';
-import type { Text } from '@/lib/core/text';
 import type { ClientCommand, Context } from '@/lib/cli/client/context';
 import { Output } from '@/lib/cli/client/output';
 import { Retries } from '@/lib/cli/client/retries';
 import type { Flags } from '@/lib/cli/usage';
+import type { Text } from '@/lib/core/text';
 
 const { isTTY } = process.stderr;
 const wasTerminal = process.stdout.isTTY;

@@ -5,11 +5,11 @@ import { PageTabs } from '@/components/shell/page-tabs';
 import { HostNames } from '@/components/ui/host-names';
 import { PageHeader } from '@/components/ui/panel';
 import { ruleTexts } from '@/lib/alerts/checks/present';
-import { byNodeAddress } from '@/lib/core/names/host-label';
 import { getT } from '@/lib/core/i18n/locale';
-import { navigation } from '@/lib/search/navigation';
+import { byNodeAddress } from '@/lib/core/names/host-label';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listHosts } from '@/lib/inventory/hosts/queries';
+import { navigation } from '@/lib/search/navigation';
 
 export const metadata: Metadata = { title: 'Alerts · 告警' };
 

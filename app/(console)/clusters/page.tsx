@@ -7,8 +7,8 @@ import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { listClusters } from '@/lib/cluster/records/queries';
-import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/access/roles';
+import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { statusSettings } from '@/lib/platform/settings/status';
 

@@ -1,6 +1,6 @@
 import { Notice } from '@/components/ui/notice';
-import { getT } from '@/lib/core/i18n/locale';
 import { type RoleName, roleNames, roles } from '@/lib/core/access/roles';
+import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function ForbiddenPage({

@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { getLocale } from '@/lib/core/i18n/locale';
-import { manualPageFor } from '@/lib/manual/page-for';
 import { pageUser } from '@/lib/identity/auth/session';
+import { manualPageFor } from '@/lib/manual/page-for';
 import type { SearchProps } from '../page-props';
 import { ManualPage } from './manual-page';
 

@@ -6,10 +6,10 @@ import { DroppedPartitions } from '@/components/table-backups/restore/dropped-pa
 import { HostNames } from '@/components/ui/host-names';
 import { runLayout } from '@/lib/cluster/rollout/run-layout';
 import { hasRole, type RoleName } from '@/lib/core/access/roles';
-import { resultOfRun } from '@/lib/page-data/run-result';
 import { hostNames } from '@/lib/inventory/hosts/names';
-import { wayBack } from '@/lib/partitions/drop/way-back';
 import { runVersions } from '@/lib/operations/upgrade/run-versions';
+import { resultOfRun } from '@/lib/page-data/run-result';
+import { wayBack } from '@/lib/partitions/drop/way-back';
 import { getRunPlan, getRunView } from '@/lib/runs/queries';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunView } from '@/lib/runs/view';

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { PageTabs } from '@/components/shell/page-tabs';
 import { getT } from '@/lib/core/i18n/locale';
-import { navigation } from '@/lib/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
+import { navigation } from '@/lib/search/navigation';
 
 export default async function SettingsLayout({ children }: { children: ReactNode }) {
   const { access } = await pageUser('viewer', 'any');

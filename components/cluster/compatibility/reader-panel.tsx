@@ -8,7 +8,6 @@ import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/core/i18n/client';
 import {
   describeTest,
   failuresIn,
@@ -17,6 +16,7 @@ import {
   readerStateWords,
   readers,
 } from '@/lib/core/dolphindb/readers';
+import { useT } from '@/lib/core/i18n/client';
 
 const ReaderDialog = lazily(() => import('./reader-dialog'));
 

@@ -13,8 +13,8 @@ import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
 import type { RejectedLogin } from '@/lib/cluster/records/rejected-logins';
-import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName } from '@/lib/core/access/roles';
+import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 
 export interface RejectedLoginProps {

@@ -3,8 +3,8 @@
 import { ShieldAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { cx } from '@/components/ui/cx';
-import { type Environment, environmentWords } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
+import { type Environment, environmentWords } from '@/lib/core/names/cluster-environment';
 
 /** Production is the only filled badge in the console, so that it cannot be taken for a state. */
 export function EnvironmentBadge({ environment }: { environment?: Environment | undefined }): ReactNode {

@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { useRequestForm } from '@/components/form/use-request-form';
 import { Dialog } from '@/components/ui/dialog';
-import { type Environment, environmentOf } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
+import { type Environment, environmentOf } from '@/lib/core/names/cluster-environment';
 import { EnvironmentField } from './field';
 
 interface Props {

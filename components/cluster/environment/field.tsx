@@ -3,8 +3,8 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { SelectField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { environmentWords } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
+import { environmentWords } from '@/lib/core/names/cluster-environment';
 
 /** Its value is empty while no environment is set. */
 export function EnvironmentField(props: Omit<ComponentProps<typeof SelectField>, 'label'>): ReactNode {

@@ -6,8 +6,8 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Options, SelectField } from '@/components/ui/field';
 import { Spinner } from '@/components/ui/spinner';
-import { useT } from '@/lib/core/i18n/client';
 import type { InputOf } from '@/lib/api/requests';
+import { useT } from '@/lib/core/i18n/client';
 
 type Paged = 'getBundlePage' | 'getTracePage';
 

@@ -7,8 +7,8 @@ import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import { roleNames, roles } from '@/lib/core/access/roles';
+import { useT } from '@/lib/core/i18n/client';
 import type { ProviderFields } from './provider-values';
 
 interface Props {

@@ -5,8 +5,8 @@ import { useRequestForm } from '@/components/form/use-request-form';
 import { CheckboxField, FieldGroup, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/access/roles';
+import { useT } from '@/lib/core/i18n/client';
 
 export interface TokenChoices {
   clusters: { id: string; name: string }[];

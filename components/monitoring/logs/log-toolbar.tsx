@@ -10,8 +10,8 @@ import { controlClass } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName } from '@/lib/core/access/roles';
+import { useT } from '@/lib/core/i18n/client';
 import {
   type LogKind,
   type LogLevel,

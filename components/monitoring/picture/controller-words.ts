@@ -1,5 +1,5 @@
-import { majorityOf } from '@/lib/core/topology/majority';
 import type { Text } from '@/lib/core/text';
+import { majorityOf } from '@/lib/core/topology/majority';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 

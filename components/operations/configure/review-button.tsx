@@ -7,10 +7,10 @@ import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import type { InputOf, ResultOf } from '@/lib/api/requests';
 import { countChanges } from '@/lib/core/config/edit-session';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
-import type { InputOf, ResultOf } from '@/lib/api/requests';
 import { useConfig } from './config-provider';
 
 /** The requests that fetch a complete change. */

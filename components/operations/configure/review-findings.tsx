@@ -4,8 +4,8 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
 import type { ConfigReview } from '@/lib/cluster/revisions/types';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
-import { useT } from '@/lib/core/i18n/client';
 import { mergeFindings } from '@/lib/core/findings/merge-findings';
+import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 
 /** Returns the findings that the edits cause. */

@@ -7,8 +7,8 @@ import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
 import { shownValue } from '@/lib/core/config/secret-values';
-import { givenName } from '@/lib/core/names/host-label';
 import { useT } from '@/lib/core/i18n/client';
+import { givenName } from '@/lib/core/names/host-label';
 import { counted } from '@/lib/core/text';
 
 interface Props {

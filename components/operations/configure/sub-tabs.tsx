@@ -1,8 +1,8 @@
 'use client';
 
-import { PageTabs } from '@/components/shell/page-tabs';
 import { useRequest } from '@/components/form/use-request';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
+import { PageTabs } from '@/components/shell/page-tabs';
 import { useT } from '@/lib/core/i18n/client';
 import type { NavSection } from '@/lib/search/locate';
 import { useConfig } from './config-provider';

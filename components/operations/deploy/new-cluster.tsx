@@ -11,8 +11,8 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
-import { environmentOf } from '@/lib/core/names/cluster-environment';
 import { useT } from '@/lib/core/i18n/client';
+import { environmentOf } from '@/lib/core/names/cluster-environment';
 import type { Inventory } from '@/lib/inventory/hosts/tried-logins';
 
 const empty = { name: '', environment: '', hostIds: [] as string[], wantsStandalone: false };

@@ -12,8 +12,8 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Fold } from '@/components/ui/fold';
 import { Panel } from '@/components/ui/panel';
 import type { Finding, Severity } from '@/lib/core/findings/finding';
-import { useT } from '@/lib/core/i18n/client';
 import { mergeFindings } from '@/lib/core/findings/merge-findings';
+import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
 

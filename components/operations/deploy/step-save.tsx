@@ -7,10 +7,10 @@ import { post } from '@/components/form/requests';
 import { type Running, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { useToast } from '@/components/ui/toast';
+import type { InputOf } from '@/lib/api/requests';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { InputOf } from '@/lib/api/requests';
 import { BeforeLeaving } from './wizard-edits';
 
 export const alreadyDeployed: Text = { en: 'The cluster is already deployed.', zh: '集群已部署。' };

@@ -2,8 +2,8 @@
 
 import { Badge } from '@/components/ui/badge';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { counted } from '@/lib/core/text';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import type { LicenceTerms } from '@/lib/inventory/licences/terms';
 import { kindWords, noLimit } from './words';
 

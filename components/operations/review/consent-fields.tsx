@@ -6,8 +6,8 @@ import { FindingList } from '@/components/ui/finding-list';
 import { TypedWordField } from '@/components/ui/typed-word-field';
 import { needsToken, tokenOf, tokensOf } from '@/lib/core/findings/consent';
 import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/findings/finding';
-import { useT } from '@/lib/core/i18n/client';
 import { byCause, mergeFindings } from '@/lib/core/findings/merge-findings';
+import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { Consent as GivenConsent, Review } from '@/lib/operations/operation';
 

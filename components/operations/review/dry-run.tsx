@@ -4,8 +4,8 @@ import { type ReactNode, useState } from 'react';
 import { shownError, useCheck } from '@/components/form/use-request';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/core/i18n/client';
 import type { InputOf } from '@/lib/api/requests';
+import { useT } from '@/lib/core/i18n/client';
 import { Checks, StagePanel } from './stage-panel';
 
 type Name = 'dryRunOperation' | 'dryRunRequest';

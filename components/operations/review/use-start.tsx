@@ -3,10 +3,10 @@
 import { useRef, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { lazily } from '@/components/ui/lazily';
+import type { InputOf } from '@/lib/api/requests';
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { PageOutcome } from '@/lib/change-control/start';
 import { useT } from '@/lib/core/i18n/client';
-import type { InputOf } from '@/lib/api/requests';
 import { type StartHandlers, type StartName, useOpenStarted } from './use-open-started';
 
 const ReviewDialog = lazily(() => import('./review-dialog'));

@@ -7,8 +7,8 @@ import { Link } from '@/components/ui/link';
 import { OpeningRow } from '@/components/ui/opening-row';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/core/i18n/client';
 import type { ShownEntry } from '@/lib/audit-search/shown-entry';
+import { useT } from '@/lib/core/i18n/client';
 import { outcomeTones } from './words';
 
 const NOTE = { en: 'Note', zh: '备注' };

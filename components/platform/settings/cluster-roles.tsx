@@ -5,8 +5,8 @@ import { ActionForm } from '@/components/form/action-form';
 import { useRequestForm } from '@/components/form/use-request-form';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/core/i18n/client';
 import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/access/roles';
+import { useT } from '@/lib/core/i18n/client';
 import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 
 type Grants = UserRow['clusters'];

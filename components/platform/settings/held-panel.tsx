@@ -13,10 +13,10 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import type { HeldItem } from '@/lib/deck-recovery/restore/held-items';
-import { startNote } from '@/lib/deck-recovery/restore/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
+import type { HeldItem } from '@/lib/deck-recovery/restore/held-items';
+import { startNote } from '@/lib/deck-recovery/restore/words';
 import type { SavedUser } from '@/lib/identity/auth/saved-user';
 import type { HeldKind } from '@/lib/platform/settings/restore-hold';
 

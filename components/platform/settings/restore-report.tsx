@@ -1,8 +1,8 @@
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
-import { comparisonWords } from '@/lib/deck-recovery/restore/words';
 import { getT } from '@/lib/core/i18n/locale';
+import { comparisonWords } from '@/lib/deck-recovery/restore/words';
 import type { RestoreHold } from '@/lib/platform/settings/restore-hold';
 
 /** What the last restore carried over. */

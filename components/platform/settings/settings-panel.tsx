@@ -6,9 +6,9 @@ import type { Fields } from '@/components/form/use-fields';
 import { useRequestForm } from '@/components/form/use-request-form';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { Panel } from '@/components/ui/panel';
+import type { InputOf, Replaced } from '@/lib/api/requests';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { InputOf, Replaced } from '@/lib/api/requests';
 
 type Name = 'updateGeneralSettings' | 'updateMonitoringSettings' | 'saveTwoFactorPolicy';
 

@@ -10,8 +10,8 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/core/i18n/client';
 import { hostFieldProblem } from '@/lib/core/errors/symptoms';
+import { useT } from '@/lib/core/i18n/client';
 import type { ForwardingView } from '@/lib/platform/syslog/schemas';
 
 const blank = { enabled: true, host: '', port: 6514, tls: true, ca: '', clientCert: '' };

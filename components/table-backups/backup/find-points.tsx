@@ -6,9 +6,9 @@ import { useRequestForm } from '@/components/form/use-request-form';
 import { DialogButton, useCloseDialog } from '@/components/ui/dialog-button';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';
+import type { ResultOf } from '@/lib/api/requests';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
-import type { ResultOf } from '@/lib/api/requests';
 
 type FoundPoints = ResultOf<'findRestorePoints'>;
 

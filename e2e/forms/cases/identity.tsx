@@ -1,4 +1,3 @@
-import { AuthForm } from '@/components/shell/auth-form';
 import { CodeForm } from '@/components/identity/sign-in/code-form';
 import { EnrolForm } from '@/components/identity/sign-in/enrol-form';
 import { LdapForm } from '@/components/identity/sign-in/ldap-form';
@@ -9,6 +8,7 @@ import { KeyPanel } from '@/components/platform/settings/key-panel';
 import { OwnPasswordPanel } from '@/components/platform/settings/own-password-panel';
 import { SyslogForm } from '@/components/platform/settings/syslog-form';
 import { AddUser } from '@/components/platform/settings/user-forms';
+import { AuthForm } from '@/components/shell/auth-form';
 import type { FormCase } from '../case';
 
 const done = () => {};

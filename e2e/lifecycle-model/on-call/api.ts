@@ -1,11 +1,11 @@
 // Deck as a script sees it: the API's handlers, with the server's background jobs behind them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startAlerts } from '@/lib/alerts/boot';
+import { handleApi } from '@/lib/api/handle';
+import type { Review } from '@/lib/api/requests/operation-schemas';
 import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-port-owner';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { setSources, sources } from '@/lib/cluster/records/sources';
-import { handleApi } from '@/lib/api/handle';
-import type { Review } from '@/lib/api/requests/operation-schemas';
 import { startHealthChecks } from '@/lib/health/boot';
 import { runProbe } from '@/lib/health/probes/rounds';
 import { keepHostConnections } from '@/lib/inventory/hosts/connections';

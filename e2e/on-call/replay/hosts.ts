@@ -1,9 +1,9 @@
 // Answers from the world what Deck would learn over SSH, or by scanning replicas. Deck decides when to ask.
 import { vi } from 'vitest';
+import * as peers from '@/lib/cluster/observe/peers';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import * as nodeData from '@/lib/cluster/records/node-data';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
-import * as peers from '@/lib/cluster/observe/peers';
 import { AppError } from '@/lib/core/errors/errors';
 import { sightWatches } from '@/lib/health/probes/hosts/sight';
 import { noteReadiness } from '@/lib/health/probes/node-readiness';

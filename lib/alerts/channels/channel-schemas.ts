@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/names/display-name';
 import { expecting } from '@/lib/core/input/rule';
+import { DisplayName } from '@/lib/core/names/display-name';
 import { ANNOUNCEMENTS, type Routing } from '@/lib/platform/announcements/routing';
 import { alertKinds } from '../checks/list';
 import { severities } from '../severity';

@@ -1,5 +1,5 @@
-import { CLOCK_LIMIT_MS, hostsAheadBy } from '@/lib/core/time/clock';
 import { counted } from '@/lib/core/text';
+import { CLOCK_LIMIT_MS, hostsAheadBy } from '@/lib/core/time/clock';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
 import { isAway } from './excuses';
 import { hasLeft } from './results';

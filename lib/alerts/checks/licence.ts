@@ -1,5 +1,5 @@
-import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { counted, type Text } from '@/lib/core/text';
+import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { firstExpiry } from '@/lib/monitoring/status/first-expiry';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
 import { listing, nodesOf } from './results';

@@ -1,6 +1,6 @@
-import { hostsAheadBy, isFuture } from '@/lib/core/time/clock';
 import { groupBy } from '@/lib/core/group-by';
 import type { Remedy } from '@/lib/core/text';
+import { hostsAheadBy, isFuture } from '@/lib/core/time/clock';
 import {
   directoryKey,
   directoryOf,

@@ -1,5 +1,5 @@
-import { type NamedCluster, withEnvironment } from '@/lib/core/names/cluster-environment';
 import { formatTime } from '@/lib/core/format/units';
+import { type NamedCluster, withEnvironment } from '@/lib/core/names/cluster-environment';
 import { singleLine } from '@/lib/core/show';
 import { counted, type Locale, pick, type Remedy, type Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access/access';
-import { namedCluster } from '@/lib/core/names/cluster-environment';
 import { groupBy } from '@/lib/core/group-by';
+import { namedCluster } from '@/lib/core/names/cluster-environment';
 import type { Text } from '@/lib/core/text';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { AlertCounts } from '@/lib/monitoring/status/hub';

@@ -1,9 +1,9 @@
 import 'server-only';
 import type { Dispatcher, Response } from 'undici';
 import { NOTE } from '@/lib/core/errors/fixed-notes';
+import { failureText } from '@/lib/core/errors/symptoms';
 import { outbound } from '@/lib/core/http/outbound';
 import { proxyNote } from '@/lib/core/http/proxy-variable';
-import { failureText } from '@/lib/core/errors/symptoms';
 import type { Outcome, Preset } from '../channels/channel-schemas';
 import type { Notice } from '../delivery/compose';
 import { hide } from './hide';

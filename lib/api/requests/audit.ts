@@ -1,12 +1,12 @@
 import 'server-only';
 import { Readable } from 'node:stream';
 import { z } from 'zod';
-import { download } from '@/lib/core/http/download';
-import { getLocale } from '@/lib/core/i18n/locale';
-import { Moment } from '@/lib/core/input/dates';
 import { auditPage } from '@/lib/audit-search/entries';
 import { auditCsv } from '@/lib/audit-search/export';
 import { detailsOf, shownEntry } from '@/lib/audit-search/shown-entry';
+import { download } from '@/lib/core/http/download';
+import { getLocale } from '@/lib/core/i18n/locale';
+import { Moment } from '@/lib/core/input/dates';
 import { AuditFilter } from '@/lib/platform/audit/queries';
 import type { AuditEntry as Stored } from '@/lib/platform/db/generated/client';
 import { numberCursor, Paging, pageOf, toPage } from '../paging';

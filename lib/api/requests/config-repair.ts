@@ -14,9 +14,9 @@ import {
   IgnoreInput,
   RevisionInput,
 } from '@/lib/operations/configure/schemas';
-import { reviewRevert } from '@/lib/operations/scaling/restore-revision';
 import { review } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/review/reach';
+import { reviewRevert } from '@/lib/operations/scaling/restore-revision';
 import { type Caller, request } from '../request';
 import { Done, FileDiff, Finding } from '../schemas';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { EnvironmentInput, readEnvironment, setEnvironment } from '@/lib/cluster/records/environment';
-import type { Environment } from '@/lib/core/names/cluster-environment';
 import { versionOf } from '@/lib/core/changes/versions';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import { request } from '../request';
 import { Version } from '../schemas';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { saying } from '@/lib/core/input/rule';
 import { versionOf } from '@/lib/core/changes/versions';
+import { saying } from '@/lib/core/input/rule';
 import type { Actor } from '@/lib/platform/audit/write';
 import { scanTarget } from '@/lib/table-backups/offsite-storage/copies';
 import { testTarget } from '@/lib/table-backups/offsite-storage/open-store';

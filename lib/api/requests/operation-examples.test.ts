@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import type { z } from 'zod';
-import { settingsOf } from '@/lib/core/commands/deck-command';
 import { inputOf as fromFlags, type Schema } from '@/lib/cli/client/run-input';
+import { settingsOf } from '@/lib/core/commands/deck-command';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import { jsonSchema } from '../json-schema';
 import { catalogOf } from '../names/resolve';

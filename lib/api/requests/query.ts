@@ -3,10 +3,10 @@ import { Readable } from 'node:stream';
 import { z } from 'zod';
 import { ownAccountsOf } from '@/lib/cluster/records/query-access';
 import { OfCluster } from '@/lib/cluster/records/schemas';
-import { download } from '@/lib/core/http/download';
-import { webStream } from '@/lib/core/http/web-stream';
 import type { Subject } from '@/lib/core/changes/subjects';
 import { versionOf } from '@/lib/core/changes/versions';
+import { download } from '@/lib/core/http/download';
+import { webStream } from '@/lib/core/http/web-stream';
 import { historyOf } from '@/lib/workspace/query/history';
 import { OneScriptInput, runOneScript, scriptTarget } from '@/lib/workspace/query/one-script';
 import {

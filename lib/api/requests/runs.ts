@@ -1,15 +1,15 @@
 import 'server-only';
 import { z } from 'zod';
-import { changedAddresses } from '@/lib/cluster/revisions/changed-addresses';
 import { waysAfterRun, withFailedHosts } from '@/lib/cluster/observe/run-ways';
+import { changedAddresses } from '@/lib/cluster/revisions/changed-addresses';
 import { type Access, wantedClusters } from '@/lib/core/access/access';
 import { download } from '@/lib/core/http/download';
 import { eventStreamHeaders } from '@/lib/core/http/sse';
 import { getLocale } from '@/lib/core/i18n/locale';
 import { MAX_STORED_INTEGER } from '@/lib/core/input/stored-integer';
 import { withSentence } from '@/lib/core/text';
-import { resultOfRun } from '@/lib/page-data/run-result';
 import { observedState } from '@/lib/monitoring/last-known/observed';
+import { resultOfRun } from '@/lib/page-data/run-result';
 import { wayBack } from '@/lib/partitions/drop/way-back';
 import { db } from '@/lib/platform/db/client';
 import { runNotFound } from '@/lib/runs/conflict';

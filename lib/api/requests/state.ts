@@ -1,9 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
 import { answersFor } from '@/lib/alerts/incidents/answers';
-import { OfCluster } from '@/lib/cluster/records/schemas';
 import { recordedState } from '@/lib/cluster/observe/recorded';
 import { withFailedHosts } from '@/lib/cluster/observe/run-ways';
+import { OfCluster } from '@/lib/cluster/records/schemas';
 import { wantedClusters } from '@/lib/core/access/access';
 import { observedState } from '@/lib/monitoring/last-known/observed';
 import { db } from '@/lib/platform/db/client';

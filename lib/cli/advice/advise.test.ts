@@ -1,14 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { checks } from '@/lib/alerts/checks/list';
-import { deckCommand } from '@/lib/core/commands/deck-command';
-import { codeTargets } from '@/lib/core/remedies/code-targets';
-import { forScripts } from '@/lib/core/remedies/for-scripts';
-import { joinTexts, type Remedy } from '@/lib/core/text';
 import { jsonSchema } from '@/lib/api/json-schema';
 import { inputOf } from '@/lib/api/requests/operations';
 import { Problem } from '@/lib/api/schemas';
 import { commandOf } from '@/lib/api/step-command';
+import { deckCommand } from '@/lib/core/commands/deck-command';
+import { codeTargets } from '@/lib/core/remedies/code-targets';
+import { forScripts } from '@/lib/core/remedies/for-scripts';
+import { joinTexts, type Remedy } from '@/lib/core/text';
 import type { Kind } from '@/lib/registry/kinds';
 import { sourcesExcept, textsIn } from '@/lib/testing/remedy-texts';
 import { Output } from '../client/output';

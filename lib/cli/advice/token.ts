@@ -1,6 +1,6 @@
+import type { Problem } from '@/lib/api/schemas';
 import { zoned } from '@/lib/core/format/zones';
 import { joinTexts, type Text } from '@/lib/core/text';
-import type { Problem } from '@/lib/api/schemas';
 
 /** Where a token came from. */
 export type TokenSource =

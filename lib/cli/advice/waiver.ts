@@ -1,5 +1,5 @@
-import { type CheckName, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { deckCommand } from '@/lib/core/commands/deck-command';
+import { type CheckName, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import type { Text } from '@/lib/core/text';
 
 export function waiveLine(check: string, cluster = 'CLUSTER'): Text {

@@ -1,8 +1,8 @@
-import { type Environment, withEnvironment } from '@/lib/core/names/cluster-environment';
-import { formatTime } from '@/lib/core/format/units';
-import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Answers, Step } from '@/lib/api/answers';
 import type { Status } from '@/lib/api/requests/status-schemas';
+import { formatTime } from '@/lib/core/format/units';
+import { type Environment, withEnvironment } from '@/lib/core/names/cluster-environment';
+import { type Locale, pick, type Text } from '@/lib/core/text';
 import { levelWords } from '@/lib/health/words';
 import { withoutRepeats } from '@/lib/state/repeats';
 import { presentTolerance } from '@/lib/state/service-words';

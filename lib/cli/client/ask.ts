@@ -1,7 +1,7 @@
-import { type Environment, environmentMark } from '@/lib/core/names/cluster-environment';
 import type { Consent } from '@/lib/core/findings/consent';
 import { needsToken, outdatedTokens, tokensOf } from '@/lib/core/findings/consent';
 import { forbids, isHazard } from '@/lib/core/findings/finding';
+import { type Environment, environmentMark } from '@/lib/core/names/cluster-environment';
 import type { Locale, Remedy, Text } from '@/lib/core/text';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';

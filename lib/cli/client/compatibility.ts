@@ -12,7 +12,12 @@ import {
   roleWords,
 } from '@/lib/cluster/compatibility/queries/result';
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { describeFailedReader, describeTest, failuresIn, type ReaderTest } from '@/lib/core/dolphindb/readers';
+import {
+  describeFailedReader,
+  describeTest,
+  failuresIn,
+  type ReaderTest,
+} from '@/lib/core/dolphindb/readers';
 import { printableJson } from '../printable';
 import { UsageError } from '../usage-error';
 import type { ClientCommand } from './context';

@@ -1,6 +1,6 @@
+import type { Comparison } from '@/lib/api/requests/config-compare';
 import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { roleWords } from '@/lib/core/topology/role-words';
-import type { Comparison } from '@/lib/api/requests/config-compare';
 import { type Held, heldLines, kindWords, noDifferences } from '@/lib/operations/configure/compare/words';
 import type { Context } from './context';
 import { EXIT } from './failure';

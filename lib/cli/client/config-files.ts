@@ -1,6 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
+import type { Config } from '@/lib/api/requests/config';
 import { groupLines, groupText, isGroupKey } from '@/lib/cluster/revisions/documents';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { hideSecrets } from '@/lib/core/config/secret-values';
@@ -8,7 +9,6 @@ import { classify } from '@/lib/core/config/tree';
 import { withoutBom } from '@/lib/core/encoding/bom';
 import { sha256 } from '@/lib/core/hashes/sha256';
 import { show } from '@/lib/core/show';
-import type { Config } from '@/lib/api/requests/config';
 import { LOCK_FILE, readDecoded } from '../read-files';
 import { UsageError } from '../usage-error';
 import { writeFiles } from '../write-files';

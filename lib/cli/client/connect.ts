@@ -1,6 +1,6 @@
+import type { ConnectDetails } from '@/lib/api/requests/connect';
 import { CLIENT_ACCOUNT, clientLanguages } from '@/lib/core/clients/words';
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import type { ConnectDetails } from '@/lib/api/requests/connect';
 import { UsageError } from '../usage-error';
 import type { ClientCommand } from './context';
 import { EXIT } from './failure';

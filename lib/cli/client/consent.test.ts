@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { type Consent, needsToken, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/findings/consent';
+import {
+  type Consent,
+  needsToken,
+  tokenOf,
+  tokensOf,
+  unapproved,
+  wordFor,
+} from '@/lib/core/findings/consent';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
 import { refusalFor } from '@/lib/operations/review/refusal';

@@ -1,10 +1,17 @@
-import type { Environment } from '@/lib/core/names/cluster-environment';
-import { quote } from '@/lib/core/commands/quote';
-import { type Consent, isCovered, needsToken, outdatedTokens } from '@/lib/core/findings/consent';
-import { type Finding, forbids, isHazard, isQuestion, isRoutine, type Question } from '@/lib/core/findings/finding';
-import { type Locale, pick, type Text } from '@/lib/core/text';
 import { flagOf } from '@/lib/api/finding-keys';
 import type { Review } from '@/lib/api/requests/operation-schemas';
+import { quote } from '@/lib/core/commands/quote';
+import { type Consent, isCovered, needsToken, outdatedTokens } from '@/lib/core/findings/consent';
+import {
+  type Finding,
+  forbids,
+  isHazard,
+  isQuestion,
+  isRoutine,
+  type Question,
+} from '@/lib/core/findings/finding';
+import type { Environment } from '@/lib/core/names/cluster-environment';
+import { type Locale, pick, type Text } from '@/lib/core/text';
 import { codeIsNotEnough } from '@/lib/operations/review/words';
 import { summaryLines } from '@/lib/runs/outline-view';
 import type { Flags } from '../usage';

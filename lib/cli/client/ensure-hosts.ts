@@ -1,6 +1,6 @@
+import type { Host } from '@/lib/api/requests/hosts';
 import { isSshFailure } from '@/lib/core/errors/host-failures';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
-import type { Host } from '@/lib/api/requests/hosts';
 import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';

@@ -1,7 +1,7 @@
+import type { Problem } from '@/lib/api/schemas';
 import type { AppError } from '@/lib/core/errors/errors';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { defaultRemedy } from '@/lib/core/remedies/remedies';
-import type { Problem } from '@/lib/api/schemas';
 
 /** Scripts depend on these, so none may change. */
 export const EXIT = { ok: 0, problem: 1, usage: 2, rejected: 3, unfinished: 4, noAccess: 5 } as const;

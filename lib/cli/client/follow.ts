@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { DryRun, Review } from '@/lib/api/requests/operation-schemas';
+import type { Run } from '@/lib/api/requests/run-schemas';
 import type { RequestSummary, Started } from '@/lib/change-control/schemas';
 import { stateNames } from '@/lib/change-control/state-names';
 import { NEW_ADDRESSES } from '@/lib/core/clients/words';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { formatProgress, timeLeft } from '@/lib/core/format/progress';
 import type { Text } from '@/lib/core/text';
-import type { DryRun, Review } from '@/lib/api/requests/operation-schemas';
-import type { Run } from '@/lib/api/requests/run-schemas';
 import { needsRollback } from '@/lib/state/upgrade-advice';
 import type { Context } from './context';
 import { EXIT } from './failure';

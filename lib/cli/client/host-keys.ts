@@ -1,6 +1,6 @@
+import type { Host } from '@/lib/api/requests/hosts';
 import { AppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
-import type { Host } from '@/lib/api/requests/hosts';
 import { locationOf } from '@/lib/inventory/hosts/address-range';
 import type { HostKey } from '@/lib/protocols/ssh/fingerprint';
 import { UsageError } from '../usage-error';

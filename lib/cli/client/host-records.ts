@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
-import { show } from '@/lib/core/show';
 import type { Host } from '@/lib/api/requests/hosts';
+import { show } from '@/lib/core/show';
 import type { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';

@@ -1,5 +1,5 @@
-import type { Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/api/requests/clusters';
+import type { Text } from '@/lib/core/text';
 import type { Api } from './api';
 
 /** No command enters a password, so these lines name the pages that do. */

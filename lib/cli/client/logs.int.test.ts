@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { appendFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { NO_ROLE } from '@/lib/core/access/access';
 import { handleApi } from '@/lib/api/handle';
+import { NO_ROLE } from '@/lib/core/access/access';
 import { updateUser } from '@/lib/identity/auth/update-user';
 import { createToken, revokeToken } from '@/lib/identity/tokens/tokens';
 import * as paths from '@/lib/monitoring/logs/log-path';

@@ -1,8 +1,8 @@
+import type { Cluster } from '@/lib/api/requests/clusters';
+import type { Entry, Part } from '@/lib/api/requests/logs';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { formatBytes } from '@/lib/core/format/units';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import type { Cluster } from '@/lib/api/requests/clusters';
-import type { Entry, Part } from '@/lib/api/requests/logs';
 import { writeCursors } from '@/lib/monitoring/logs/cursors';
 import { type FollowEvents, logKinds, logLevels } from '@/lib/monitoring/logs/types';
 import { UsageError } from '../usage-error';

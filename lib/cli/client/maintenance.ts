@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { HostReview } from '@/lib/api/requests/host-maintenance';
+import type { DryRun } from '@/lib/api/requests/operation-schemas';
 import type { HostOutcome } from '@/lib/change-control/host-maintenance';
 import { ENVIRONMENTS, withEnvironment } from '@/lib/core/names/cluster-environment';
 import { byNodeAddress } from '@/lib/core/names/host-label';
-import type { HostReview } from '@/lib/api/requests/host-maintenance';
-import type { DryRun } from '@/lib/api/requests/operation-schemas';
 import type { Direction } from '@/lib/operations/maintenance/scope';
 import { UsageError } from '../usage-error';
 import { obtainConsent, refusal } from './ask';

@@ -1,8 +1,8 @@
 // A known host at a new SSH address must not be added a second time.
 
+import type { Host } from '@/lib/api/requests/hosts';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors/errors';
-import type { Host } from '@/lib/api/requests/hosts';
 import { type Endpoint, locationOf } from '@/lib/inventory/hosts/address-range';
 import type { Context } from './context';
 import { EXIT, type Failure, failure } from './failure';

@@ -1,5 +1,5 @@
-import type { Remedy } from '@/lib/core/text';
 import type { Outage } from '@/lib/api/requests/logs';
+import type { Remedy } from '@/lib/core/text';
 import type { Context } from './context';
 import { Failure } from './failure';
 

@@ -1,9 +1,9 @@
 import widthOf from 'fast-string-width';
+import type { Problem } from '@/lib/api/schemas';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { givenName } from '@/lib/core/names/host-label';
 import { visible } from '@/lib/core/show';
 import type { Locale, Remedy, Text } from '@/lib/core/text';
-import type { Problem } from '@/lib/api/schemas';
 import { advise } from '../advice/advise';
 import type { CommandScope } from '../advice/commands';
 import { printable, printableJson } from '../printable';

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/core/errors/errors';
 import type { RoleName } from '@/lib/core/access/roles';
+import { AppError } from '@/lib/core/errors/errors';
 import { db } from '@/lib/platform/db/client';
 import { SshPool } from '@/lib/protocols/ssh/pool';
 import { storeTarget } from '@/lib/testing/access/scene';

@@ -1,10 +1,10 @@
+import type { RequestView } from '@/lib/api/requests/approvals';
 import type { Started } from '@/lib/change-control/schemas';
 import { reviewWords } from '@/lib/change-control/state-names';
-import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import type { Difference } from '@/lib/core/changes/differences';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { singleLine } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
-import type { RequestView } from '@/lib/api/requests/approvals';
 import { auditPairs, labelled } from '@/lib/platform/audit/sentences';
 import { UsageError } from '../usage-error';
 import { askToContinue } from './ask';

@@ -1,7 +1,7 @@
+import type { OperationInfo } from '@/lib/api/requests/operation-schemas';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { show } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
-import type { OperationInfo } from '@/lib/api/requests/operation-schemas';
 import operationHelp from '../help/operations.generated.json';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';

@@ -1,11 +1,11 @@
 // @needs hosts=0
 
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { updateMaintenance } from '@/lib/cluster/records/maintenance';
 import { registerReaders } from '@/lib/cluster/observe/unfinished';
+import { updateMaintenance } from '@/lib/cluster/records/maintenance';
+import type { RoleName } from '@/lib/core/access/roles';
 import { AppError } from '@/lib/core/errors/errors';
 import { finding } from '@/lib/core/findings/make-finding';
-import type { RoleName } from '@/lib/core/access/roles';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { upgradeReader } from '@/lib/operations/upgrade/reader';
 import { db } from '@/lib/platform/db/client';

@@ -1,5 +1,5 @@
-import { show } from '@/lib/core/show';
 import type { OperationInfo } from '@/lib/api/requests/operation-schemas';
+import { show } from '@/lib/core/show';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';
 import { EXIT } from './failure';

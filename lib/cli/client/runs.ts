@@ -1,5 +1,5 @@
-import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Run } from '@/lib/api/requests/run-schemas';
+import { deckCommand } from '@/lib/core/commands/deck-command';
 import { waitSentence } from '@/lib/runs/wait-words';
 import { UsageError } from '../usage-error';
 import type { ClientCommand } from './context';

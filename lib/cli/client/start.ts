@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
+import type { DryRun, Review } from '@/lib/api/requests/operation-schemas';
 import type { Started, StartOptions } from '@/lib/change-control/schemas';
-import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { forbids } from '@/lib/core/findings/finding';
 import { byCause } from '@/lib/core/findings/merge-findings';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { joinTexts, type Text } from '@/lib/core/text';
-import type { DryRun, Review } from '@/lib/api/requests/operation-schemas';
 import { givesUpLines, waiveLine } from '../advice/waiver';
 import { severityWords } from '../report';
 import type { Flags } from '../usage';

@@ -1,10 +1,10 @@
-import { destroyStates } from '@/lib/cluster/records/destroyed';
-import { environmentMark } from '@/lib/core/names/cluster-environment';
-import { deckCommand } from '@/lib/core/commands/deck-command';
-import { type Locale, pick, type Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import type { Outage } from '@/lib/api/requests/logs';
 import type { Status } from '@/lib/api/requests/status-schemas';
+import { destroyStates } from '@/lib/cluster/records/destroyed';
+import { deckCommand } from '@/lib/core/commands/deck-command';
+import { environmentMark } from '@/lib/core/names/cluster-environment';
+import { type Locale, pick, type Text } from '@/lib/core/text';
 import { besideBadge, grouped } from '@/lib/health/groups';
 import { type Level, levels } from '@/lib/health/types';
 import { levelWords, verdictWords } from '@/lib/health/words';

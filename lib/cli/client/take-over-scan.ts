@@ -1,6 +1,6 @@
+import type { Discovery } from '@/lib/api/requests/take-over';
 import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
-import type { Discovery } from '@/lib/api/requests/take-over';
 import { severityWords } from '../report';
 import type { Context } from './context';
 import { loginAdvice } from './ensure-hosts';

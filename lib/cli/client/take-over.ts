@@ -1,9 +1,9 @@
-import { ClusterName } from '@/lib/cluster/records/schemas';
-import { ENVIRONMENTS, environmentOf, withEnvironment } from '@/lib/core/names/cluster-environment';
-import { forbids } from '@/lib/core/findings/finding';
 import type { Page } from '@/lib/api/paging';
 import type { Run } from '@/lib/api/requests/run-schemas';
 import type { TakeOverReview } from '@/lib/api/requests/take-over';
+import { ClusterName } from '@/lib/cluster/records/schemas';
+import { forbids } from '@/lib/core/findings/finding';
+import { ENVIRONMENTS, environmentOf, withEnvironment } from '@/lib/core/names/cluster-environment';
 import type { TakeOverInput } from '@/lib/operations/take-over/take-over';
 import { operationCommand } from '../advice/commands';
 import { UsageError } from '../usage-error';

@@ -1,6 +1,6 @@
+import type { Run } from '@/lib/api/requests/run-schemas';
 import { quote } from '@/lib/core/commands/quote';
 import type { Text } from '@/lib/core/text';
-import type { Run } from '@/lib/api/requests/run-schemas';
 import type { WaitView } from '@/lib/runs/view';
 import { NOTABLE_WAIT_MS, skipCovers, waitSentence } from '@/lib/runs/wait-words';
 import { givesUpLines, waiveLine } from '../advice/waiver';

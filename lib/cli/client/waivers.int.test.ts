@@ -1,10 +1,10 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { approveRequest } from '@/lib/change-control/decide';
+import type { RoleName } from '@/lib/core/access/roles';
+import { AppError } from '@/lib/core/errors/errors';
 import { unclearReply } from '@/lib/core/findings/cannot-tell';
 import { cannotTellFinding } from '@/lib/core/findings/cannot-tell-findings';
-import { AppError } from '@/lib/core/errors/errors';
-import type { RoleName } from '@/lib/core/access/roles';
 import { db } from '@/lib/platform/db/client';
 import { getRunView } from '@/lib/runs/queries';
 import { registerRule, requireAccepted } from '@/lib/runs/rules';

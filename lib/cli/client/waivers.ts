@@ -1,8 +1,8 @@
-import type { Environment } from '@/lib/core/names/cluster-environment';
+import type { Waivers } from '@/lib/api/requests/change-control';
 import { actorName } from '@/lib/core/format/actor-name';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
-import type { Waivers } from '@/lib/api/requests/change-control';
 import { UsageError } from '../usage-error';
 import { askToContinue, notConfirmed } from './ask';
 import type { ClientCommand, Context } from './context';

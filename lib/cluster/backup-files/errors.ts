@@ -1,6 +1,6 @@
 import { AppError, findingOf } from '@/lib/core/errors/errors';
-import type { Finding } from '@/lib/core/findings/finding';
 import { mentionsError } from '@/lib/core/errors/system-errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { counted, type Remedy } from '@/lib/core/text';
 import { oddFile } from './commands';
 

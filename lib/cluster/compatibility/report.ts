@@ -1,6 +1,6 @@
-import { isFuture } from '@/lib/core/time/clock';
 import type { ReaderTest } from '@/lib/core/dolphindb/readers';
 import type { Text } from '@/lib/core/text';
+import { isFuture } from '@/lib/core/time/clock';
 import { capabilityOf } from '@/lib/protocols/dolphindb/capabilities';
 import type { ValueKind } from '@/lib/protocols/dolphindb/capability';
 import type { DdbColumn } from '@/lib/protocols/dolphindb/value';

@@ -2,9 +2,9 @@
 
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
+import { errorPattern } from '@/lib/core/errors/system-errors';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
-import { errorPattern } from '@/lib/core/errors/system-errors';
 import { ROLE_FILES } from '@/lib/core/topology/roles';
 import { fileOf, pathsOf } from './paths';
 

@@ -1,6 +1,5 @@
 import 'server-only';
 import { createHmac } from 'node:crypto';
-import { logger } from '@/lib/core/logger';
 import {
   allowRetry,
   allRejections,
@@ -12,6 +11,7 @@ import {
   rejectionOf,
   setRejectionStore,
 } from '@/lib/core/access/login-guard';
+import { logger } from '@/lib/core/logger';
 import type { Text } from '@/lib/core/text';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { db } from '@/lib/platform/db/client';

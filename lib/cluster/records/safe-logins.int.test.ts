@@ -6,8 +6,8 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } fro
 import type { Rule } from '@/e2e/simulator/surprise-rule';
 import { Client } from '@/e2e/simulator/testing/client';
 import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
-import { closeAfter } from '@/lib/core/async/closing';
 import { allowRetry, allRejections } from '@/lib/core/access/login-guard';
+import { closeAfter } from '@/lib/core/async/closing';
 import { singleton } from '@/lib/core/singleton';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { addHosts, updateHost } from '@/lib/inventory/hosts/add-hosts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { expecting } from '@/lib/core/input/rule';
 import { ENVIRONMENTS, type Environment } from '@/lib/core/names/cluster-environment';
 import { DisplayName } from '@/lib/core/names/display-name';
-import { expecting } from '@/lib/core/input/rule';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DestroyState } from './destroyed';
 

@@ -1,9 +1,9 @@
 import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import type { Finding } from '@/lib/core/findings/finding';
+import { distinctFindings } from '@/lib/core/findings/merge-findings';
 import { lintCluster, REPEATS } from '@/lib/core/lint/lint';
 import { unknownNameAsAdvice } from '@/lib/core/lint/unknown-name';
-import { distinctFindings } from '@/lib/core/findings/merge-findings';
 import { joinTexts } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { treeOf } from './documents';

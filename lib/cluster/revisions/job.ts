@@ -1,10 +1,10 @@
 import 'server-only';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { isFuture } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
+import { isFuture } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { configurationSettings } from '@/lib/platform/settings/configuration';
 import { onRunEvent } from '@/lib/runs/events';

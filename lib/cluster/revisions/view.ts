@@ -1,8 +1,8 @@
 import 'server-only';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import type { CurrentDocument } from '@/lib/core/config/document';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { textWithRemedy } from '@/lib/core/remedies/remedies';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';

@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { AppError } from '@/lib/core/errors/errors';
 import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { tokenOf } from '@/lib/core/findings/consent';
-import { AppError } from '@/lib/core/errors/errors';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { ActionContext, Wait } from '@/lib/runs/action';

@@ -1,5 +1,5 @@
-import { type CannotTell, type CheckName, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { asCannotTell } from '@/lib/core/errors/errors';
+import { type CannotTell, type CheckName, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 
 export interface Unanswered {
   /** The errors of the queries that failed. */

@@ -1,8 +1,8 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError } from '@/lib/core/errors/errors';
 import { asked, type Finding } from '@/lib/core/findings/finding';
-import { majorityOf } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
+import { majorityOf } from '@/lib/core/topology/majority';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -13,9 +13,9 @@ import {
 } from '@/lib/cluster/installations/launch/time-zones';
 import { hostOf, querying, runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { asCannotTell } from '@/lib/core/errors/errors';
+import { isCannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { isLaunched } from '@/lib/core/topology/roles';

@@ -2,8 +2,8 @@
 
 import { expandForNode } from '@/lib/core/config/expand';
 import type { Finding } from '@/lib/core/findings/finding';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
+import { hasMajority } from '@/lib/core/topology/majority';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { RaftGroup } from '@/lib/protocols/dolphindb/raft-groups';
 import type { Downtime } from './downtimes';

@@ -1,6 +1,6 @@
-import type { Access } from './access';
 import { isAppError } from '@/lib/core/errors/errors';
 import { singleton } from '@/lib/core/singleton';
+import type { Access } from './access';
 
 /** Change control's checks for changes outside runs. Each throws an AppError to block the change. */
 interface ChangeLock {

@@ -1,8 +1,8 @@
 import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
-import { isDiskFull } from './system-errors';
 import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
+import { isDiskFull } from './system-errors';
 import { logUnexpected, noteUnexpected } from './unexpected';
 
 /**

@@ -1,5 +1,5 @@
-import { NOTE } from './fixed-notes';
 import type { Remedy, Text } from '@/lib/core/text';
+import { NOTE } from './fixed-notes';
 
 /** A pattern in the text of a failure, and the setting to change. `$1` stands for the pattern's first group. */
 export type Symptom = [sign: RegExp, advice: Remedy];

@@ -1,4 +1,7 @@
 // How findings report what Deck cannot tell, and who may go on regardless (ADR 087).
+
+import type { RoleName } from '@/lib/core/access/roles';
+import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import {
   type CannotTell,
   type CheckName,
@@ -9,8 +12,6 @@ import {
 import { itemToken } from './consent';
 import { asked, type Finding, forbids, isQuestion, unasked } from './finding';
 import { finding } from './make-finding';
-import type { RoleName } from '@/lib/core/access/roles';
-import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 
 const confirmAdvice = (assumption: string): Text => ({
   en: `This check relies on an unconfirmed assumption (${assumption}), so an administrator can also confirm it and continue.`,

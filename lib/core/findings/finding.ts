@@ -1,5 +1,5 @@
-import type { CheckName } from './cannot-tell';
 import type { Remedy, Text } from '@/lib/core/text';
+import type { CheckName } from './cannot-tell';
 
 export type Severity = 'error' | 'warning' | 'info';
 

@@ -1,5 +1,5 @@
-import type { Finding, Question, Severity } from './finding';
 import type { Text } from '@/lib/core/text';
+import type { Finding, Question, Severity } from './finding';
 
 /** The message of a finding, with its subject, details and remedy. With `accept`, it is a question. */
 type Details = Text & Partial<Omit<Question, 'rule' | 'severity' | 'message'>>;

@@ -1,6 +1,7 @@
 // Findings are grouped by their data, never by their words, and one is left out only if it is an exact copy.
-import { type Finding, isQuestion } from './finding';
+
 import { groupBy } from '@/lib/core/group-by';
+import { type Finding, isQuestion } from './finding';
 
 /** A row for display. It is never the subject of a consent, because it has only the first finding's token. */
 export type MergedFinding<F extends Finding = Finding> = F & {

@@ -1,7 +1,7 @@
 import { parameter } from '@/lib/core/config/catalogue';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import {
   type Claims,
   dataFinding,

@@ -1,8 +1,8 @@
 import { siteOf } from '@/lib/core/config/site';
 import { besideIn } from '@/lib/core/config/tree';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import { aboutNode, locationIn } from './finding-parts';
 import { locationOf, type Model, numberOf, type Sited, sited } from './model';

@@ -1,8 +1,8 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { collect } from './collect';
 import type { LicenceFacts } from './facts';
 import { locationIn } from './finding-parts';

@@ -1,7 +1,7 @@
 import { readTree } from '@/lib/core/config/tree';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { clusterFiles, filesOf, uncheckedInstallations } from '@/lib/core/topology/render';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -1,6 +1,6 @@
 import type { Finding, Severity } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { claimedGb } from '@/lib/core/topology/claims';
 import { usedGb } from '@/lib/core/topology/memory';
 import { holdsData, isStandaloneNode, runsQueries } from '@/lib/core/topology/roles';

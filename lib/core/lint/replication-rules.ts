@@ -1,9 +1,9 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import { mostFrequent } from '@/lib/core/topology/common';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { locationIn, shown } from './finding-parts';
 import { flagOf, locationOf, type Model, numberOf, type OwnCfg } from './model';
 

@@ -1,7 +1,7 @@
 import { type Parameter, parameter } from '@/lib/core/config/catalogue';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { locationIn, shown, some } from './finding-parts';
 import { flagOf, type Given, type Model, numberOf, type Process } from './model';

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import { aboutNode, locationIn, some } from './finding-parts';
 import type { Given, Model, Process } from './model';

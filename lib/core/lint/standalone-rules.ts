@@ -1,7 +1,7 @@
 import { isClusterOnly, parameter } from '@/lib/core/config/catalogue';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import { isLoopback } from './addresses';
 import { inFile, locationIn } from './finding-parts';

@@ -1,9 +1,9 @@
 import { siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
-import { majorityOf } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
+import { majorityOf } from '@/lib/core/topology/majority';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { isLoopback, isPublicIp } from './addresses';
 import { inFile, locationIn, some } from './finding-parts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { DisplayName } from './display-name';
 import { publicError } from '@/lib/core/http/http';
+import { DisplayName } from './display-name';
 
 test.each(['a\nb', 'a\rb', 'a\tb', 'a\u001b[2J', 'a\u2028b', 'a\u202Eb'])(
   'rejects %j in both languages',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
 import { AppError, findingOf, messageAndRemedy, refusalOf } from '@/lib/core/errors/errors';
 import { adviceFor } from '@/lib/core/errors/symptoms';
+import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
 import { joinTexts, type Remedy } from '@/lib/core/text';
 import { forScripts } from './for-scripts';
 import { defaultRemedy } from './remedies';

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { tokenOf } from '@/lib/core/findings/consent';
 import { AppError } from '@/lib/core/errors/errors';
-import { publicError, toResponse } from '@/lib/core/http/http';
+import { tokenOf } from '@/lib/core/findings/consent';
 import { finding } from '@/lib/core/findings/make-finding';
+import { publicError, toResponse } from '@/lib/core/http/http';
 import type { Text } from '@/lib/core/text';
 import { CHANGE_CODES } from '@/lib/core/topology/change-nodes-findings';
 import { defaultRemedies, defaultRemedy, textWithRemedy, withRemedies } from './remedies';

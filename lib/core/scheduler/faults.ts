@@ -2,8 +2,8 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { isAppError, isUnexpected } from '@/lib/core/errors/errors';
-import { singleton } from '@/lib/core/singleton';
 import { watchUnexpected } from '@/lib/core/errors/unexpected';
+import { singleton } from '@/lib/core/singleton';
 
 /** Holds the first fault of a round. */
 export interface Faults {

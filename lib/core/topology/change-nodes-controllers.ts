@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { movedNodes, type NodeChange, removedNodes } from './change-nodes';
 import { nodesOf } from './nodes';
 import type { ClusterSpec } from './spec';

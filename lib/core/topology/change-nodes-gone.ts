@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { changedSpec, changeMethod, type NodeChange, removedNodes } from './change-nodes';
 import { nodesOn } from './nodes';
 import { holdsMetadata } from './roles';

@@ -10,8 +10,8 @@ import {
   standaloneFiles,
 } from '@/lib/core/config/tree';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import { RENDERED } from './check';
 import type { OwnFile } from './common';

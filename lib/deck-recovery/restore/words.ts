@@ -1,5 +1,5 @@
-import { deckCommand } from '@/lib/core/commands/deck-command';
 import { type RoleName, roleNames } from '@/lib/core/access/roles';
+import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Text } from '@/lib/core/text';
 import type { Comparison } from '@/lib/platform/settings/restore-hold';
 import type { Held } from './place-hold';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type Lease, setLease } from '@/lib/core/access/lease';
 import { dataPath, env } from '@/lib/core/env';
 import { AppError, isAppError } from '@/lib/core/errors/errors';
-import { type Lease, setLease } from '@/lib/core/access/lease';
 import { logger } from '@/lib/core/logger';
 import { type Instance, LeaseStore, type LeaseView } from '@/lib/platform/db/postgresql/lease-store';
 import { markOf, readKey } from '@/lib/platform/secrets/key-file';

@@ -3,9 +3,9 @@ import 'server-only';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Channel } from '@/lib/alerts/transports/send';
 import { dataPath } from '@/lib/core/env';
+import { isSystemError } from '@/lib/core/errors/system-errors';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
-import { isSystemError } from '@/lib/core/errors/system-errors';
 import type { Text } from '@/lib/core/text';
 
 /** A time during which Deck could not use its own database. */

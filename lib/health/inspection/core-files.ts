@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
 import type { NodeZone } from '@/lib/cluster/installations/launch/time-zones';
 import { shell } from '@/lib/core/commands/quote';
+import { finding } from '@/lib/core/findings/make-finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import { type CoreFile, HANDLED } from './core-scan';
 import { type LimitSource, limitAdvice } from './limit-advice';

@@ -1,6 +1,6 @@
+import { finding } from '@/lib/core/findings/make-finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
 import { evaluate, someOf, valuesOf } from './outcome';
 import type { InspectedFinding, NodeName, Outcome, SourceResult } from './types';

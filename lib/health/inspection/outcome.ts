@@ -1,5 +1,5 @@
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Gap, InspectedCheck, InspectedFinding, NodeName, Outcome, SourceResult } from './types';

@@ -1,6 +1,7 @@
 // What the replica check does not see: why a recovery failed, and replicas that differ at the same version.
-import { groupBy } from '@/lib/core/group-by';
+
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
 import type { AbortedTask, ReplicaStamp } from '@/lib/protocols/dolphindb/inspection';

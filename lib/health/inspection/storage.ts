@@ -1,7 +1,8 @@
 // Checks of how tables are stored: the TSDB index cache, sort keys and partition sizes.
+
+import { finding } from '@/lib/core/findings/make-finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
-import { finding } from '@/lib/core/findings/make-finding';
 import { show } from '@/lib/core/show';
 import type { IndexCache, SortKeys, Tablet } from '@/lib/protocols/dolphindb/inspection';
 import { evaluate, gapsOf, unsupported, valuesOf } from './outcome';

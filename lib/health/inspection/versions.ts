@@ -1,5 +1,5 @@
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { show } from '@/lib/core/show';
 import type { LoadedPlugin } from '@/lib/protocols/dolphindb/plugins';
 import { evaluate, gapsOf, someOf, unsupported, valuesOf } from './outcome';

@@ -3,10 +3,6 @@
 import { hostsChanged } from '@/lib/alerts/checks/health-only/nodes';
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
 import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
-import { callAndReply } from '@/lib/core/findings/cannot-tell';
-import { groupBy } from '@/lib/core/group-by';
-import { isAboutPlannedUse } from '@/lib/core/errors/host-codes';
-import { finding } from '@/lib/core/findings/make-finding';
 import {
   describeFailedReader,
   failuresIn,
@@ -14,6 +10,10 @@ import {
   readers,
   WEB_WORKER_REMEDY,
 } from '@/lib/core/dolphindb/readers';
+import { isAboutPlannedUse } from '@/lib/core/errors/host-codes';
+import { callAndReply } from '@/lib/core/findings/cannot-tell';
+import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { HealthFacts } from '../facts';

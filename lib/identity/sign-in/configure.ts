@@ -1,7 +1,7 @@
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { finding } from '@/lib/core/findings/make-finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/names/display-name';
 import { roles } from '@/lib/core/access/roles';
+import { DisplayName } from '@/lib/core/names/display-name';
 
 export type ProviderId = 'ldap' | 'oidc';
 

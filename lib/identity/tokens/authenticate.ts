@@ -1,9 +1,9 @@
 import 'server-only';
 import { type Access, narrowAccess } from '@/lib/core/access/access';
-import { AppError } from '@/lib/core/errors/errors';
-import { logger } from '@/lib/core/logger';
 import type { RoleName } from '@/lib/core/access/roles';
+import { AppError } from '@/lib/core/errors/errors';
 import { sha256 } from '@/lib/core/hashes/sha256';
+import { logger } from '@/lib/core/logger';
 import type { Text } from '@/lib/core/text';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { auditDenied } from '@/lib/platform/audit/denied';

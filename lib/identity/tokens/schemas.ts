@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/names/display-name';
 import { type RoleName, roles } from '@/lib/core/access/roles';
+import { DisplayName } from '@/lib/core/names/display-name';
 
 export const CreateTokenInput = z.object({
   name: DisplayName.min(1),

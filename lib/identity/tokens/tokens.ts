@@ -1,8 +1,15 @@
 import 'server-only';
 import { randomBytes } from 'node:crypto';
-import { type Access, can, highestRole, requireOn, roleTooLow, visibleClusters } from '@/lib/core/access/access';
-import { AppError } from '@/lib/core/errors/errors';
+import {
+  type Access,
+  can,
+  highestRole,
+  requireOn,
+  roleTooLow,
+  visibleClusters,
+} from '@/lib/core/access/access';
 import { hasRole, type RoleName } from '@/lib/core/access/roles';
+import { AppError } from '@/lib/core/errors/errors';
 import { sha256 } from '@/lib/core/hashes/sha256';
 import { accessOf } from '@/lib/identity/auth/grants';
 import { revokeTokens } from '@/lib/identity/auth/revoke-tokens';

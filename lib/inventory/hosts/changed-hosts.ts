@@ -1,8 +1,8 @@
 // Finds out which hosts of a credential accept a new login, with few failed logins.
 import 'server-only';
+import { recentFailures } from '@/lib/core/access/login-guard';
 import { closeAfter } from '@/lib/core/async/closing';
 import { type AppError, toAppError } from '@/lib/core/errors/errors';
-import { recentFailures } from '@/lib/core/access/login-guard';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { connectHost } from '@/lib/protocols/ssh/connect';

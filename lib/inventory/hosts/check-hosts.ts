@@ -1,9 +1,9 @@
 import 'server-only';
 import pMap from 'p-map';
+import { changeLock } from '@/lib/core/access/change-lock';
 import { currentAnswers } from '@/lib/core/async/answers';
 import { closeAfter } from '@/lib/core/async/closing';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { changeLock } from '@/lib/core/access/change-lock';
 import { toAppError } from '@/lib/core/errors/errors';
 import type { Finding } from '@/lib/core/findings/finding';
 import { isInJob } from '@/lib/core/scheduler/faults';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { type AppError, findingOf, toAppError } from '@/lib/core/errors/errors';
+import { isLookupFailure, unresolvedByDeck } from '@/lib/core/errors/name-lookup';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
-import { isLookupFailure, unresolvedByDeck } from '@/lib/core/errors/name-lookup';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { openSocket } from '@/lib/protocols/ssh/open-socket';
 import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';

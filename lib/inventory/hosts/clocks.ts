@@ -1,10 +1,10 @@
 // The hosts' clocks are Deck's only check on its own.
 import 'server-only';
 import pMap from 'p-map';
-import { hostsAheadBy } from '@/lib/core/time/clock';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
+import { hostsAheadBy } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { withHost } from './check-hosts';
 import { forNodes } from './node-address';

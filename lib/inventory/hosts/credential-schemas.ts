@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/names/display-name';
 import { expecting, saying } from '@/lib/core/input/rule';
+import { DisplayName } from '@/lib/core/names/display-name';
 import { LOGIN_NAME, PLAIN_USER } from '@/lib/core/names/user-names';
 
 /** The user that Deck switches to. It reaches sudo and runuser unquoted. */

@@ -1,8 +1,8 @@
 import 'server-only';
+import { forgetRejection } from '@/lib/core/access/login-guard';
 import { closeAfter } from '@/lib/core/async/closing';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { type AppError, isAppError } from '@/lib/core/errors/errors';
-import { forgetRejection } from '@/lib/core/access/login-guard';
 import { isInJob } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';

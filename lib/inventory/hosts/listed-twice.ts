@@ -2,8 +2,8 @@ import 'server-only';
 import pMap from 'p-map';
 import { isAppError } from '@/lib/core/errors/errors';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { WITH_SBIN } from './probe/script';
 

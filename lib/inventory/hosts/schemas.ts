@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DisplayName } from '@/lib/core/names/display-name';
 import type { Finding } from '@/lib/core/findings/finding';
+import { DisplayName } from '@/lib/core/names/display-name';
 import type { Remedy, Text } from '@/lib/core/text';
 import { CredentialInput } from './credential-schemas';
 import type { HostFacts } from './probe/facts-schema';

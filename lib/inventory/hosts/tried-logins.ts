@@ -1,7 +1,7 @@
 // What the hosts' last checks say about a credential, so that a mistyped one is neither proposed nor left behind.
 import 'server-only';
-import { groupBy } from '@/lib/core/group-by';
 import type { RoleName } from '@/lib/core/access/roles';
+import { groupBy } from '@/lib/core/group-by';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Credential, Host } from '@/lib/platform/db/generated/client';

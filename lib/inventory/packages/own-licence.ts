@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors/errors';
-import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import type { Text } from '@/lib/core/text';
+import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { parseLicence } from '@/lib/inventory/licences/parse';
 import { withZip } from './zip-entries';
 

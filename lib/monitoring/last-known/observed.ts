@@ -1,7 +1,7 @@
 import 'server-only';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { currentProblems } from '@/lib/cluster/records/connection-problems';
 import { recoveredAt } from '@/lib/cluster/rollout/recovered';
-import { recordedState } from '@/lib/cluster/observe/recorded';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { statusOf } from '@/lib/monitoring/status/status';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
+import type { RoleName } from '@/lib/core/access/roles';
 import { eventStream, eventStreamHeaders } from '@/lib/core/http/sse';
 import { logger } from '@/lib/core/logger';
-import type { RoleName } from '@/lib/core/access/roles';
 import { admitToLog } from './access';
 import type { Clean } from './clean';
 import { readCursors, writeCursors } from './cursors';

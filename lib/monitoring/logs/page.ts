@@ -1,8 +1,8 @@
 import 'server-only';
 import { nodesByAlias, type ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
+import type { RoleName } from '@/lib/core/access/roles';
 import { closeAfter } from '@/lib/core/async/closing';
 import { publicError } from '@/lib/core/http/http';
-import type { RoleName } from '@/lib/core/access/roles';
 import { admitToLog } from './access';
 import { type Clean, lineCleaner } from './clean';
 import { isFiltering, passes } from './filter';

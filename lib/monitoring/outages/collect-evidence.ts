@@ -12,8 +12,8 @@ import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { BOOT_COMMAND, parseBoot } from '@/lib/core/commands/boot-time';
 import { parseFullMounts } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
-import type { Finding } from '@/lib/core/findings/finding';
 import { errorEnding, errorPattern } from '@/lib/core/errors/system-errors';
+import type { Finding } from '@/lib/core/findings/finding';
 import { logPath } from '@/lib/monitoring/logs/log-path';
 
 /** Evidence about a host. Times are epoch ms on Deck's clock. */

@@ -1,9 +1,9 @@
 import 'server-only';
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import { type OlderLicence, probeNote } from '@/lib/cluster/records/probe-notes';
-import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import { singleton } from '@/lib/core/singleton';
+import { licenceDaysLeft } from '@/lib/core/time/licence-days';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { figureOf } from './figures';

@@ -1,5 +1,5 @@
-import { metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import type { SentChange } from '@/lib/core/changes/subjects';
+import { metricNames, type NodeMetric } from '@/lib/core/dolphindb/perf-columns';
 import { significant } from './significant';
 import type { ClusterStatus, Figure, NodeStatus, StatusSummary } from './types';
 

@@ -1,9 +1,9 @@
 // What a file may not do, and what it may do only if the user confirms that it is not merely out of date.
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Site } from '@/lib/core/config/site';
+import { finding } from '@/lib/core/findings/make-finding';
 import type { LicenceFacts } from '@/lib/core/lint/facts';
 import { below } from '@/lib/core/lint/version';
-import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
 import { specDifferences } from '../deploy/file/fields';
 import type { DesiredChanges, Present } from './desired-changes';

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import type { Finding } from '@/lib/core/findings/finding';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
+import { SetupInput } from '@/lib/operations/scaling/schemas';
 import { Numbered } from '../deploy/file/align';
 import { type Difference, SIZED_FIELDS } from '../deploy/file/fields';
 import { DeployOptions } from '../deploy/options/schema';
-import { SetupInput } from '@/lib/operations/scaling/schemas';
 import { Id, UpgradeMethod } from '../upgrade/schemas';
 
 const Label = z.string().max(1000);

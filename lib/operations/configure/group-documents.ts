@@ -1,9 +1,9 @@
 import { type GroupKey, groupLines, groupText } from '@/lib/cluster/revisions/documents';
 import { isRefusal, refusedConfig } from '@/lib/cluster/rollout/refused-config';
 import { reloadSaved } from '@/lib/cluster/rollout/reload-config';
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { entryChanges } from '@/lib/core/config/merge';
 import { AppError } from '@/lib/core/errors/errors';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import type { Text } from '@/lib/core/text';
 import {
   getClusterNodesCfg,

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { handleApi } from '@/lib/api/handle';
 import { clusterPlugins } from '@/lib/cluster/plugins/inventory';
 import { preloadChange } from '@/lib/cluster/plugins/preload';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -10,7 +11,6 @@ import { listRevisions, revertTo } from '@/lib/cluster/revisions/history';
 import { refreshRestartMarks, restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
-import { handleApi } from '@/lib/api/handle';
 import { probeReadiness } from '@/lib/health/probes/readiness';
 import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatBytes } from '@/lib/core/format/units';
 import { ITEM_BYTES } from './items';
 import type { Survey } from './survey';
 

@@ -1,11 +1,11 @@
 // @needs hosts=0
 
 import { beforeAll, expect, test } from 'vitest';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { getCluster } from '@/lib/cluster/records/queries';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { UpdateDraftInput } from '@/lib/cluster/records/schemas';
-import { recordedState } from '@/lib/cluster/observe/recorded';
 import { forbids } from '@/lib/core/findings/finding';
 import { mergeFindings } from '@/lib/core/findings/merge-findings';
 import { addLicence } from '@/lib/inventory/licences/licences';

@@ -1,10 +1,10 @@
 import 'server-only';
 import { readClaims } from '@/lib/cluster/records/read-claims';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { advice, adviceAfter, assuming, unmeasuredIn } from '@/lib/core/lint/advice';
 import type { LicenceFacts } from '@/lib/core/lint/facts';
 import { proposedLayout, type Resources } from '@/lib/core/lint/propose-layout';
 import { following, keyOf, type Setting, valueNow } from '@/lib/core/lint/suggestion';
-import { sha256 } from '@/lib/core/hashes/sha256';
 import { withClaimedMemory } from '@/lib/core/topology/claims';
 import { COPIES } from '@/lib/core/topology/layouts';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

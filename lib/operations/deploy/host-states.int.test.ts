@@ -2,9 +2,9 @@
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import { claim } from '@/lib/cluster/installations/claim';
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import { allowRetry } from '@/lib/core/access/login-guard';
 import { findingOf } from '@/lib/core/errors/errors';
 import type { Finding } from '@/lib/core/findings/finding';
-import { allowRetry } from '@/lib/core/access/login-guard';
 import { applyFix } from '@/lib/inventory/hosts/probe/fix';
 import { gatherFacts } from '@/lib/inventory/hosts/probe/gather';
 import { preChecks } from '@/lib/inventory/hosts/probe/pre-checks';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { AppError, findingOf } from '@/lib/core/errors/errors';
-import type { Finding } from '@/lib/core/findings/finding';
 import { isHostFailure } from '@/lib/core/errors/host-failures';
+import type { Finding } from '@/lib/core/findings/finding';
 import { nodesOn } from '@/lib/core/topology/nodes';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { AppError } from '@/lib/core/errors/errors';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

@@ -8,6 +8,7 @@ import { appliedDocuments } from '@/lib/cluster/revisions/store';
 import { Move } from '@/lib/cluster/storage/move';
 import { type Site, writtenOf } from '@/lib/cluster/storage/own-names';
 import { groupBy } from '@/lib/core/group-by';
+import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 import { db } from '@/lib/platform/db/client';
 import { oldestFirst } from '@/lib/runs/order';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -16,7 +17,6 @@ import { storedPlan } from '@/lib/runs/stored-plan';
 import { isSameNode, nodesThat } from '@/lib/safety/next-start/affected-nodes';
 import { attemptsOf, distinct, type HostSites, sitesOfAttempts } from '../deploy/attempts/record';
 import { configuredPaths } from '../metadata-backup/paths';
-import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 
 /** For a cluster that is or was deployed. `isLive`: it still is, so its config files can be read. */
 export async function sitesOf(cluster: ResolvedCluster, isLive: boolean): Promise<HostSites[]> {

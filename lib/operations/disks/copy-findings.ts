@@ -2,9 +2,9 @@
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { span } from '@/lib/core/format/when';
-import { finding } from '@/lib/core/findings/make-finding';
 
 /** A cautious guess for a busy hard disk, because every byte is read again to compare it. */
 const BYTES_PER_S = 50 * 2 ** 20;

@@ -2,8 +2,8 @@
 
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { startAlerts } from '@/lib/alerts/boot';
-import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { recordedState } from '@/lib/cluster/observe/recorded';
+import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
 import { closeAll } from '@/lib/core/async/shutdown';
 import { forbids, isHazard } from '@/lib/core/findings/finding';

@@ -1,10 +1,10 @@
 import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
-import { above } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { above } from '@/lib/core/lint/version';
 import { show } from '@/lib/core/show';
 import { counted, type Text } from '@/lib/core/text';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import { type LicenceTerms, limitOf, sameLicence } from '@/lib/inventory/licences/terms';
 import { onlineObstacles } from './online-rules';
 

@@ -4,8 +4,8 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readFacts } from '@/lib/alerts/facts';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { recordedState } from '@/lib/cluster/observe/recorded';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as hosts from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';

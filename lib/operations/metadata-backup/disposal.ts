@@ -1,8 +1,8 @@
 import 'server-only';
 import { skippedNoHost } from '@/lib/cluster/rollout/note-skipped';
-import { latestCredible } from '@/lib/core/time/clock';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
+import { latestCredible } from '@/lib/core/time/clock';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';

@@ -1,10 +1,10 @@
 // @needs hosts=0
 
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { noteLost } from '@/lib/cluster/records/lost-hosts';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { recordedState } from '@/lib/cluster/observe/recorded';
 import { registerReaders } from '@/lib/cluster/observe/unfinished';
+import { noteLost } from '@/lib/cluster/records/lost-hosts';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { finding } from '@/lib/core/findings/make-finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { thinHistory } from '@/lib/monitoring/status/history-retention';

@@ -5,10 +5,10 @@ import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-c
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { allNodes } from '@/lib/cluster/rollout/steps';
 import { stopAgainStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { type Finding, unasked } from '@/lib/core/findings/finding';
-import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatBytes } from '@/lib/core/format/units';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { harmless, permanent } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';

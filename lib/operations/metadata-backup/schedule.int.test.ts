@@ -2,8 +2,8 @@
 
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { BackupOrigin } from '@/lib/cluster/backup-files/kinds';
-import { resolveCluster, storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { recordedState } from '@/lib/cluster/observe/recorded';
+import { resolveCluster, storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';

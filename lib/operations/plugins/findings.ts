@@ -1,8 +1,8 @@
 import { aliasesOf, isCalled, listOf, preloadedBy } from '@/lib/cluster/plugins/states';
 import { type NodePlugins, SCRIPTS, type ScriptName } from '@/lib/cluster/plugins/view';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { fitsServer, isSameName } from '@/lib/inventory/plugins/description';
 import type { PluginFile, PluginLoad } from '@/lib/inventory/plugins/schemas';

@@ -2,9 +2,9 @@
 
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isColdVolume } from '@/lib/cluster/storage/directories';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { counted } from '@/lib/core/text';
 import { declareOrWait } from '@/lib/core/topology/change-nodes-gone';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';

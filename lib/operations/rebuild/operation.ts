@@ -5,10 +5,10 @@ import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-c
 import { awaitLeader } from '@/lib/cluster/rollout/await-leader';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { linkStages } from '@/lib/operations/disks/restore-links';
+import type { Case, Operation } from '@/lib/operations/operation';
 import { inheritStages } from '@/lib/operations/scaling/plan-controllers';
 import { unseenStages } from '@/lib/operations/scaling/presence';
 import { keyed } from '@/lib/operations/scaling/steps';
-import type { Case, Operation } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
 import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';

@@ -5,12 +5,12 @@ import { groupBy } from '@/lib/core/group-by';
 import { counted } from '@/lib/core/text';
 import { crowds, type Move } from '@/lib/operations/replicas/health/balance';
 import { Storage } from '@/lib/operations/replicas/health/snapshot';
+import { type Order, type Remaining, runMover, unavailable } from '@/lib/operations/scaling/place-replicas';
 import { db } from '@/lib/platform/db/client';
 import { coldAmong } from '@/lib/protocols/dolphindb/read-only-chunks';
 import { type ListedChunk, listChunks } from '@/lib/protocols/dolphindb/replicas';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
-import { type Order, type Remaining, runMover, unavailable } from '@/lib/operations/scaling/place-replicas';
 import { capacityOf } from './disk-capacity';
 import { isBeingWritten, untilHealthy } from './verify';
 

@@ -14,6 +14,7 @@ import {
   storageOf,
 } from '@/lib/operations/replicas/health/snapshot';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
+import { mustRun } from '@/lib/operations/scaling/replicas';
 import { recoveryTasks } from '@/lib/protocols/dolphindb/chunks';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { type ClusterNode, clusterPerf } from '@/lib/protocols/dolphindb/perf';
@@ -24,7 +25,6 @@ import {
   localTablets,
   type Tablets,
 } from '@/lib/protocols/dolphindb/replicas';
-import { mustRun } from '@/lib/operations/scaling/replicas';
 import { capacityOf, thresholdOf } from './disk-capacity';
 
 /** The responses of the leader and the data nodes. */

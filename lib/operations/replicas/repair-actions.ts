@@ -6,6 +6,7 @@ import { counted } from '@/lib/core/text';
 import { isGood } from '@/lib/operations/replicas/health/diagnose';
 import { onDataNodes, onStorageLeader } from '@/lib/operations/replicas/health/snapshot';
 import type { Problem } from '@/lib/operations/replicas/health/types';
+import { type Remaining, runMover, unavailable } from '@/lib/operations/scaling/place-replicas';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { coldAmong } from '@/lib/protocols/dolphindb/read-only-chunks';
 import {
@@ -19,7 +20,6 @@ import {
 } from '@/lib/protocols/dolphindb/replicas';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
-import { type Remaining, runMover, unavailable } from '@/lib/operations/scaling/place-replicas';
 import { type ChunkToRepair, pendingTargets, RepairArgs } from './repair-target';
 import { describeProblem, isBeingWritten, untilHealthy } from './verify';
 

@@ -15,9 +15,9 @@ import {
 import { isDestructive } from '@/lib/operations/replicas/health/texts';
 import { MAX_REPAIRED, type Problem, repairKinds } from '@/lib/operations/replicas/health/types';
 import { unseenNodeFindings, unseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';
-import { CHUNK_ID, localTablets } from '@/lib/protocols/dolphindb/replicas';
 import { unavailable } from '@/lib/operations/scaling/place-replicas';
 import { mustRun } from '@/lib/operations/scaling/replicas';
+import { CHUNK_ID, localTablets } from '@/lib/protocols/dolphindb/replicas';
 
 export const RepairInput = z.object({
   clusterId: z.string().max(64),

@@ -1,7 +1,7 @@
 import 'server-only';
-import { digestOf } from '@/lib/core/hashes/digest';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { counted, type Text } from '@/lib/core/text';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { repairsOf } from '@/lib/operations/replicas/health/diagnose';

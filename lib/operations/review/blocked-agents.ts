@@ -1,9 +1,9 @@
 // The leader starts a data or compute node by calling its agent, so it may stop one that it cannot start again.
 import 'server-only';
-import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { askPeer } from '@/lib/cluster/observe/peers';
 import { requestOf } from '@/lib/cluster/observe/planned';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { Plan } from '@/lib/runs/plan';

@@ -1,5 +1,11 @@
-import { type Consent, isCovered, openQuestions, outdatedTokens, stakesIn } from '@/lib/core/findings/consent';
 import { AppError, refusalOf } from '@/lib/core/errors/errors';
+import {
+  type Consent,
+  isCovered,
+  openQuestions,
+  outdatedTokens,
+  stakesIn,
+} from '@/lib/core/findings/consent';
 import { type Finding, forbids, type Question } from '@/lib/core/findings/finding';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { codeIsNotEnough, sentences } from './words';

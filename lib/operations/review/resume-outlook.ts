@@ -1,7 +1,7 @@
 import 'server-only';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/observe/fresh';
 import { recordedLayout } from '@/lib/cluster/observe/recorded';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Finding, isQuestion } from '@/lib/core/findings/finding';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { Plan, PlanStep } from '@/lib/runs/plan';

@@ -1,8 +1,8 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/findings/finding';
-import { compareVersions } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { compareVersions } from '@/lib/core/lint/version';
 import type { Remedy } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { nodesOf } from '@/lib/core/topology/nodes';

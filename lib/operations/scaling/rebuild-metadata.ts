@@ -11,9 +11,9 @@ import {
   type RestoreAccountsArgs,
   restoreAccountsType,
 } from '@/lib/cluster/rollout/node-change-args';
+import { allowRetry } from '@/lib/core/access/login-guard';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors/errors';
-import { allowRetry } from '@/lib/core/access/login-guard';
 import { db } from '@/lib/platform/db/client';
 import { isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { reportChunks, restoreMetadata, restoreSettings } from '@/lib/protocols/dolphindb/new-controllers';

@@ -18,8 +18,8 @@ import {
 } from '@/lib/cluster/rollout/refusals';
 import { agentFor } from '@/lib/cluster/rollout/steps';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { electionRefusals, startSkips, stopSkips } from '@/lib/safety/skipped-hosts/findings';
 import { canElect } from '@/lib/safety/skipped-hosts/skip';

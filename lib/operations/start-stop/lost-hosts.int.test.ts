@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import { freshState } from '@/lib/cluster/observe/fresh';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { skippedWorkOf } from '@/lib/cluster/records/skipped-work';
-import { freshState } from '@/lib/cluster/observe/fresh';
 import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { operations } from '@/lib/registry/kinds';

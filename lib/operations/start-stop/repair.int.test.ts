@@ -1,7 +1,7 @@
 // The restart of a hung node during an outage asks for no hazard, and the run's own checks let it pass.
 import { beforeAll, expect, test } from 'vitest';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/observe/fresh';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isHazard } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';

@@ -1,7 +1,7 @@
 import { quote } from '@/lib/core/commands/quote';
+import { finding } from '@/lib/core/findings/make-finding';
 import { groupBy } from '@/lib/core/group-by';
 import { isLoopback } from '@/lib/core/lint/addresses';
-import { finding } from '@/lib/core/findings/make-finding';
 import { UnixUser } from '@/lib/inventory/hosts/credential-schemas';
 import { allMembers, type FoundCluster, type HostAt, type Member, type SeenHost } from './clusters';
 import { ownDirectory } from './paths';

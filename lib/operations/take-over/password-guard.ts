@@ -1,5 +1,5 @@
-import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { forgetRejection, type Login, rejectionOf, takeLoginSlot } from '@/lib/core/access/login-guard';
+import { AppError, isAppError } from '@/lib/core/errors/errors';
 import { sha256 } from '@/lib/core/hashes/sha256';
 import type { TakeOverInput } from './take-over';
 

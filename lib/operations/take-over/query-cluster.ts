@@ -5,11 +5,11 @@ import { controllersOf, locate, nodesIn, type ResolvedInstallation } from '@/lib
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { GroupKey } from '@/lib/cluster/revisions/documents';
 import { groupTexts } from '@/lib/cluster/revisions/read-group';
-import { callAndReply, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { toAppError } from '@/lib/core/errors/errors';
+import { callAndReply, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import type { Finding } from '@/lib/core/findings/finding';
-import { sameVersion, versionNumberIn } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { sameVersion, versionNumberIn } from '@/lib/core/lint/version';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { allMembers, type FoundCluster, serverIn } from './clusters';
 import { confirmStandalone } from './confirm-standalone';

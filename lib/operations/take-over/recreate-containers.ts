@@ -22,11 +22,11 @@ import { isMountable } from '@/lib/core/topology/mountable';
 import { compareStage, noteStage } from '@/lib/operations/scaling/plan-controllers';
 import { replaceFiles } from '@/lib/operations/scaling/replace-files';
 import { saveRowsAction } from '@/lib/operations/scaling/save-rows';
+import { keyed } from '@/lib/operations/scaling/steps';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, type Plannable, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import { configStep, engineStep, filesWith, projectStep } from '../deploy/deploy-steps';
 import { deployContext, distributeStages, groupByHost } from '../deploy/plan';
-import { keyed } from '@/lib/operations/scaling/steps';
 import {
   type CopyContainersArgs,
   checkContainers,

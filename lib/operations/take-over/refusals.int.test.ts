@@ -3,9 +3,9 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { tokenOf } from '@/lib/core/findings/consent';
-import { AppError } from '@/lib/core/errors/errors';
 import { allowRetry } from '@/lib/core/access/login-guard';
+import { AppError } from '@/lib/core/errors/errors';
+import { tokenOf } from '@/lib/core/findings/consent';
 import { sha256 } from '@/lib/core/hashes/sha256';
 import * as connections from '@/lib/inventory/hosts/check-hosts';
 import * as routes from '@/lib/inventory/hosts/node-route';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/findings/finding';
-import { isIp } from '@/lib/core/lint/addresses';
 import { finding } from '@/lib/core/findings/make-finding';
+import { isIp } from '@/lib/core/lint/addresses';
 import { addressProblem } from '@/lib/core/topology/address';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { allMembers, type FoundCluster, type HostAt } from './clusters';

@@ -8,9 +8,9 @@ import { contextOf, resolveCluster, storeInstallations } from '@/lib/cluster/rec
 import { ClusterEnvironment, ClusterName } from '@/lib/cluster/records/schemas';
 import { withFoundCluster } from '@/lib/cluster/records/session-policies';
 import { storeRevision } from '@/lib/cluster/revisions/store';
+import { AppError } from '@/lib/core/errors/errors';
 import type { Consent } from '@/lib/core/findings/consent';
 import { tokensOf } from '@/lib/core/findings/consent';
-import { AppError } from '@/lib/core/errors/errors';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { addLicence } from '@/lib/inventory/licences/licences';

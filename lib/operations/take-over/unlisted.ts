@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { isLoopback } from '@/lib/core/lint/addresses';
 import { finding } from '@/lib/core/findings/make-finding';
+import { isLoopback } from '@/lib/core/lint/addresses';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { FoundCluster, SeenHost } from './clusters';
 import type { FoundInstallation } from './installations';

@@ -1,8 +1,8 @@
 import { valueAfter } from '@/lib/core/commands/processes';
 import { setEntry } from '@/lib/core/config/edit';
 import type { Finding } from '@/lib/core/findings/finding';
-import { lintCluster } from '@/lib/core/lint/lint';
 import { finding } from '@/lib/core/findings/make-finding';
+import { lintCluster } from '@/lib/core/lint/lint';
 import { type Member, membersOf } from './clusters';
 import { configsOf, kindOf, programsOf, siteWith } from './standalone-processes';
 

@@ -1,8 +1,8 @@
 import 'server-only';
-import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
-import { holdServices } from '@/lib/cluster/rollout/hold';
 import { describeRun } from '@/lib/cluster/observe/stopped-runs';
 import { allAliases, type UnfinishedReader } from '@/lib/cluster/observe/unfinished';
+import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
+import { holdServices } from '@/lib/cluster/rollout/hold';
 import { versionName } from '@/lib/inventory/packages/name';
 import { db } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';

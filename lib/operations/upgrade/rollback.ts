@@ -12,8 +12,8 @@ import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-c
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import type { Workload } from '@/lib/cluster/workloads/types';
 import type { Finding } from '@/lib/core/findings/finding';
-import { formatDuration } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatDuration } from '@/lib/core/format/units';
 import { withSentence } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { versionName } from '@/lib/inventory/packages/name';

@@ -1,8 +1,8 @@
 // @needs hosts=1
 
 import { beforeAll, expect, test } from 'vitest';
-import { holdServices } from '@/lib/cluster/rollout/hold';
 import { recordedState } from '@/lib/cluster/observe/recorded';
+import { holdServices } from '@/lib/cluster/rollout/hold';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backup, remove } from '@/lib/operations/metadata-backup/operation';
 import { restore } from '@/lib/operations/metadata-backup/restore';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import * as replication from '@/lib/partitions/loss/replication';
 import * as storage from '@/lib/operations/replicas/health/snapshot';
 import * as nodes from '@/lib/operations/replicas/health/unseen-nodes';
+import * as replication from '@/lib/partitions/loss/replication';
 import * as drops from '@/lib/protocols/dolphindb/drop-partitions';
 import * as replicas from '@/lib/protocols/dolphindb/replicas';
 import * as sessions from '@/lib/table-backups/restore/source';

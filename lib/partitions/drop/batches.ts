@@ -3,9 +3,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { AppError, refusalOf } from '@/lib/core/errors/errors';
 import type { Finding } from '@/lib/core/findings/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { replicationRole } from '@/lib/partitions/loss/replication';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { replicationRole } from '@/lib/partitions/loss/replication';
 import {
   chunksWithTasks,
   dropUnchanged,

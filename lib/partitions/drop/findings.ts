@@ -1,10 +1,10 @@
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
+import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import { amountOf } from '@/lib/partitions/loss/amounts';
 import { amountWords, deletesOf, lossFindings } from '@/lib/partitions/loss/findings';
 import type { Loss } from '@/lib/partitions/loss/types';
-import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import type { DropFacts } from './facts';
 import { roleFindings, schemeFindings } from './obstacles';
 import { fingerprintOf, type Selection } from './selection';

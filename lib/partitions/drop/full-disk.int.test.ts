@@ -2,10 +2,10 @@
 
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
-import { isHazard } from '@/lib/core/findings/finding';
 import { showRun } from '@/lib/cli/client/lists/runs';
-import { resultOfRun } from '@/lib/page-data/run-result';
+import { isHazard } from '@/lib/core/findings/finding';
 import { examineWhole, review, startExamined } from '@/lib/operations/operation';
+import { resultOfRun } from '@/lib/page-data/run-result';
 import { db } from '@/lib/platform/db/client';
 import * as scratch from '@/lib/protocols/dolphindb/scratch-scheme';
 import { getRunView } from '@/lib/runs/queries';

@@ -2,8 +2,8 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors/errors';
 import { counted } from '@/lib/core/text';
-import type { Amount } from '@/lib/partitions/loss/types';
 import { onStorageLeader, type Storage } from '@/lib/operations/replicas/health/snapshot';
+import type { Amount } from '@/lib/partitions/loss/types';
 import type { Tx } from '@/lib/platform/db/client';
 import { pathOf } from '@/lib/protocols/dolphindb/dfs-path';
 import { databaseChunks } from '@/lib/protocols/dolphindb/replicas';

@@ -4,9 +4,9 @@ import { openQuestions, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/cor
 import { forbids } from '@/lib/core/findings/finding';
 import { publicError } from '@/lib/core/http/http';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { decide } from '@/lib/operations/operation';
 import { amountOf, notHeldOf, piecesOf, tableLosses } from '@/lib/partitions/loss/amounts';
 import type { Loss } from '@/lib/partitions/loss/types';
-import { decide } from '@/lib/operations/operation';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { caseOf } from '@/lib/testing/case';

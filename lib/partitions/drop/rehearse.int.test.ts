@@ -1,11 +1,11 @@
 // @needs hosts=0
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import * as compatibility from '@/lib/cluster/compatibility/check';
-import { tokenOf } from '@/lib/core/findings/consent';
 import { AppError } from '@/lib/core/errors/errors';
+import { tokenOf } from '@/lib/core/findings/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import * as replication from '@/lib/partitions/loss/replication';
 import * as nodes from '@/lib/operations/replicas/health/unseen-nodes';
+import * as replication from '@/lib/partitions/loss/replication';
 import { db } from '@/lib/platform/db/client';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import * as scratch from '@/lib/table-backups/rehearsal/clean-up';

@@ -6,9 +6,9 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { oneLine } from '@/lib/core/commands/quote';
 import { AppError, isAppError, refusalOf } from '@/lib/core/errors/errors';
 import { mentionsError } from '@/lib/core/errors/system-errors';
-import { replicationRole } from '@/lib/partitions/loss/replication';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { replicationRole } from '@/lib/partitions/loss/replication';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { ownQuery } from '@/lib/protocols/dolphindb/own-queries';
 import {

@@ -1,7 +1,7 @@
 // What an extension adds to a database, and what its review says. Pure.
 import type { Finding } from '@/lib/core/findings/finding';
-import { grouped } from '@/lib/core/format/exact';
 import { finding } from '@/lib/core/findings/make-finding';
+import { grouped } from '@/lib/core/format/exact';
 import { show } from '@/lib/core/show';
 import { counted, type Text } from '@/lib/core/text';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';

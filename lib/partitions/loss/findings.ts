@@ -1,9 +1,9 @@
 import type { Span } from '@/lib/cluster/time-partitions/types';
-import { digestOf } from '@/lib/core/hashes/digest';
 import type { Finding, Question } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { grouped } from '@/lib/core/format/exact';
 import { formatBytes } from '@/lib/core/format/units';
-import { finding } from '@/lib/core/findings/make-finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { counted, type Text } from '@/lib/core/text';
 import type { Amount, Loss, NotHeld } from './types';
 

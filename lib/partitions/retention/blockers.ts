@@ -2,8 +2,8 @@
 import { undated } from '@/lib/cluster/time-partitions/doubts';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import type { Finding } from '@/lib/core/findings/finding';
-import { grouped } from '@/lib/core/format/exact';
 import { finding } from '@/lib/core/findings/make-finding';
+import { grouped } from '@/lib/core/format/exact';
 import { show } from '@/lib/core/show';
 import { counted, joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';

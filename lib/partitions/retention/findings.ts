@@ -3,9 +3,9 @@
 import { retentionLimit } from '@/lib/cluster/time-partitions/expiry';
 import { dayOf } from '@/lib/cluster/time-partitions/spans';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import { digestOf } from '@/lib/core/hashes/digest';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import type { Text } from '@/lib/core/text';
 import { amountOf } from '../loss/amounts';
 import { amountWords, deletesOf, lossFindings } from '../loss/findings';

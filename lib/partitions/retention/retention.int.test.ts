@@ -3,8 +3,8 @@
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
 import { startOperation } from '@/lib/change-control/start';
-import { tokensOf } from '@/lib/core/findings/consent';
 import { startOperation as startFromCommand } from '@/lib/cli/client/start';
+import { tokensOf } from '@/lib/core/findings/consent';
 import { inspectCluster, storedInspection } from '@/lib/health/inspection/inspect';
 import type { Actor } from '@/lib/platform/audit/write';
 import { retentionOf } from '@/lib/protocols/dolphindb/retention';

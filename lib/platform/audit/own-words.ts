@@ -1,5 +1,5 @@
-import { actorName } from '@/lib/core/format/actor-name';
 import { roleNames } from '@/lib/core/access/roles';
+import { actorName } from '@/lib/core/format/actor-name';
 import type { Text } from '@/lib/core/text';
 
 /** Labels of the fixed values that Deck itself stores in details. */

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { Access } from '@/lib/core/access/access';
-import { differences, isSecretMark } from '@/lib/core/changes/differences';
 import type { RoleName } from '@/lib/core/access/roles';
+import { differences, isSecretMark } from '@/lib/core/changes/differences';
 import type { Tx } from '@/lib/platform/db/client';
 import type { AuditAction } from './sentences';
 

@@ -1,8 +1,8 @@
 import 'server-only';
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { AppError } from '@/lib/core/errors/errors';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { SyslogReceiver } from '@/lib/platform/db/generated/client';

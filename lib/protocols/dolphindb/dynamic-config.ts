@@ -1,5 +1,5 @@
-import { OLD_RESTART_OFFSET, RESTART, restartDelay } from '@/lib/core/lint/restart-interval';
 import type { DdbRole } from '@/lib/core/dolphindb/perf-columns';
+import { OLD_RESTART_OFFSET, RESTART, restartDelay } from '@/lib/core/lint/restart-interval';
 import { hasFunction } from './definitions';
 import { isDdbError } from './errors';
 import { version } from './nodes';

@@ -1,5 +1,5 @@
-import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { AppError } from '@/lib/core/errors/errors';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Remedy, Text } from '@/lib/core/text';
 import { redact } from './redact';
 import type { DdbColumn } from './value';

@@ -1,7 +1,7 @@
 import { closeAfter } from '@/lib/core/async/closing';
 import { type CannotTell, cannotTellOf, isCannotTell } from '@/lib/core/findings/cannot-tell';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { singleton } from '@/lib/core/singleton';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { hiddenLeader, inContact, isMislisted, listsOffline } from './contact';
 import { type DdbError, isDdbError, type Site } from './errors';

@@ -1,9 +1,9 @@
 // Keeps requests that rely on a failed reader from being sent, so that nothing acts on their replies (ADR 088).
 
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { failuresIn, gatedReaders, type ReaderTest, readers, reliesOn } from '@/lib/core/dolphindb/readers';
 import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { below } from '@/lib/core/lint/version';
-import { failuresIn, gatedReaders, type ReaderTest, readers, reliesOn } from '@/lib/core/dolphindb/readers';
 import { singleton } from '@/lib/core/singleton';
 import { unreadableReply } from './cannot-tell';
 import { type NodeAddress, policyOf } from './node-policy';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import codes from '@/lib/core/diagnosis/error-codes.json';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { testSession } from '@/lib/testing/dolphindb/peers';
 
 const SCAN = 'select count(*) as n from getClusterChunksStatus() where state == "RECOVERING"';

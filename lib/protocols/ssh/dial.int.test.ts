@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { rememberingSilence } from '@/lib/core/async/silence';
 import { allowRetry, takeLoginSlot } from '@/lib/core/access/login-guard';
+import { rememberingSilence } from '@/lib/core/async/silence';
 import { outcome } from '@/lib/testing/outcome';
 import { dial } from './dial';
 import { dropped } from './handshake-errors';

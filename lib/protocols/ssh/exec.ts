@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { currentLease } from '@/lib/core/access/lease';
 import { progressReporter } from '@/lib/core/async/progress';
 import { untilAborted } from '@/lib/core/async/until-aborted';
 import { traceShell } from '@/lib/core/commands/trace';
-import { currentLease } from '@/lib/core/access/lease';
 import { cancelled, commandFailed, stalled, sudoPassword, timedOut } from './errors';
 import type { Ending, ExecChannel } from './exec-channel';
 import { endRemote } from './kill';

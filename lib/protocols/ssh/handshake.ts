@@ -1,8 +1,8 @@
 import type { Duplex } from 'node:stream';
 import ssh2, { type Algorithms, type Client, type ServerHostKeyAlgorithm } from 'ssh2';
+import type { LoginSlot } from '@/lib/core/access/login-guard';
 import type { AppError } from '@/lib/core/errors/errors';
 import { NOTE } from '@/lib/core/errors/fixed-notes';
-import type { LoginSlot } from '@/lib/core/access/login-guard';
 import { makeAuthChooser } from './auth';
 import { badKey, cancelled } from './errors';
 import type { KeyCheck } from './fingerprint';

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { allowRetry } from '@/lib/core/access/login-guard';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors/errors';
 import { afterTest } from '@/lib/testing/faults';
 import { onHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';
 import { connectHost } from './connect';

@@ -1,4 +1,3 @@
-import { AppError } from '@/lib/core/errors/errors';
 import {
   forgetRejection,
   type Login,
@@ -8,6 +7,7 @@ import {
   rejectionOf,
   takeLoginSlot,
 } from '@/lib/core/access/login-guard';
+import { AppError } from '@/lib/core/errors/errors';
 import { joinTexts } from '@/lib/core/text';
 import { sudoPassword } from './errors';
 import { loginFailed, loginRemedy } from './login-errors';

@@ -1,6 +1,6 @@
+import type { Lease } from '@/lib/core/access/lease';
 import { quote } from '@/lib/core/commands/quote';
 import { traceShell } from '@/lib/core/commands/trace';
-import type { Lease } from '@/lib/core/access/lease';
 import { reportActivity } from './activity';
 import { fenceLines } from './fence';
 

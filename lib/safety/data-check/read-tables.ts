@@ -1,5 +1,5 @@
-import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { readPartitions } from '@/lib/protocols/dolphindb/changed-partitions';
 import { type DatabaseEntry, databaseTree } from '@/lib/protocols/dolphindb/database-tree';

@@ -2,9 +2,9 @@
 import 'server-only';
 import { runLong } from '@/lib/cluster/installations/on-host';
 import { longRunning, runCheck } from '@/lib/cluster/installations/remote';
-import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { refusalOf } from '@/lib/core/errors/errors';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { HostContext } from '@/lib/runs/action';

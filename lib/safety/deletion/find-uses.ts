@@ -1,8 +1,8 @@
 import 'server-only';
 import pMap from 'p-map';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import { asCannotTell, isAppError } from '@/lib/core/errors/errors';
+import type { CannotTell } from '@/lib/core/findings/cannot-tell';
 import type { HostContext } from '@/lib/runs/action';
 import { HOSTS_AT_ONCE } from '@/lib/runs/steps';
 import { readHostState } from './host-state';

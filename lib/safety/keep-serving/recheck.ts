@@ -1,10 +1,10 @@
 // A run that keeps the cluster serving stops no node while the cluster is worse than its review said.
 import 'server-only';
 import { poll } from '@/lib/cluster/installations/wait';
+import { freshState } from '@/lib/cluster/observe/fresh';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkOperation } from '@/lib/cluster/rollout/check-operation';
 import { stoppedBy } from '@/lib/cluster/rollout/plan-position';
-import { freshState } from '@/lib/cluster/observe/fresh';
 import { type Downtime, downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { refusalOf } from '@/lib/core/errors/errors';
 import { type Finding, isQuestion } from '@/lib/core/findings/finding';

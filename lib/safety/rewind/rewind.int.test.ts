@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import { baselineName } from '@/lib/cluster/backup-files/data-state';
+import { recordedState } from '@/lib/cluster/observe/recorded';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setSources, sources } from '@/lib/cluster/records/sources';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
-import { recordedState } from '@/lib/cluster/observe/recorded';
 import type { Finding } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { restartOperationFor } from '@/lib/operations/configure/restart';

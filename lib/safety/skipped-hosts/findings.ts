@@ -1,9 +1,9 @@
 // The confirmations for skipping a host. Each says whether its nodes still run.
 
 import type { Finding } from '@/lib/core/findings/finding';
-import { majorityOf } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
+import { majorityOf } from '@/lib/core/topology/majority';
 import { holdsMetadata, isStandaloneNode } from '@/lib/core/topology/roles';
 import { maintained as inMaintenance } from '@/lib/state/refusals/holds';
 import { isKeptDown } from '@/lib/state/scope';

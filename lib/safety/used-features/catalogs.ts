@@ -1,7 +1,7 @@
 // DolphinDB does not say whether new controllers get the catalogs, so Deck warns before and looks afterwards.
 
-import { type CannotTell, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { AppError } from '@/lib/core/errors/errors';
+import { type CannotTell, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';

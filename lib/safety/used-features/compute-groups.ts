@@ -1,5 +1,5 @@
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { Check } from './check';

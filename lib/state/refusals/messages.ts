@@ -1,8 +1,8 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import type { Finding } from '@/lib/core/findings/finding';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy, Text } from '@/lib/core/text';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { isKeptDown, isOutOfReach } from '../scope';
 import type { ClusterState, HostState } from '../types';

@@ -1,11 +1,11 @@
 import 'server-only';
 import pMap from 'p-map';
 import { closeAfter } from '@/lib/core/async/closing';
-import { type CannotTell, callAndReply, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { oneLine } from '@/lib/core/commands/quote';
+import { mentionsError } from '@/lib/core/errors/system-errors';
+import { type CannotTell, callAndReply, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
-import { mentionsError } from '@/lib/core/errors/system-errors';
 import { counted } from '@/lib/core/text';
 import { readEach } from '@/lib/protocols/dolphindb/batches';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';

@@ -1,6 +1,6 @@
+import { AppError } from '@/lib/core/errors/errors';
 import { type CannotTell, type CheckName, callAndReply } from '@/lib/core/findings/cannot-tell';
 import { waiveAdvice } from '@/lib/core/findings/cannot-tell-findings';
-import { AppError } from '@/lib/core/errors/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import type { LeftOut } from '@/lib/table-backups/restore-points/manifest';

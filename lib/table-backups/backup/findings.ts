@@ -1,7 +1,7 @@
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/findings/finding';
-import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';

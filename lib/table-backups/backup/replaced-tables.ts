@@ -1,6 +1,6 @@
 import 'server-only';
-import { isFuture } from '@/lib/core/time/clock';
 import { toAppError } from '@/lib/core/errors/errors';
+import { isFuture } from '@/lib/core/time/clock';
 import type { ActionContext } from '@/lib/runs/action';
 import { droppedChunks } from '@/lib/table-backups/restore-points/dropped-chunks';
 import { mayHaveExpired } from '@/lib/table-backups/restore-points/expired-partitions';

@@ -1,9 +1,9 @@
 import 'server-only';
 import { briefly } from '@/lib/cluster/installations/remote';
 import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
-import { cannotTellOf, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors/errors';
+import { cannotTellOf, waivableChecks } from '@/lib/core/findings/cannot-tell';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { backupSettings } from '@/lib/protocols/dolphindb/new-controllers';
 import { scalar } from '@/lib/protocols/dolphindb/values';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/time/clock';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
+import { latestCredible } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
 import { UNDAMAGED } from '@/lib/table-backups/restore-points/evidence';

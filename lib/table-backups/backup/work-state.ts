@@ -1,5 +1,5 @@
-import { type CannotTell, unclearReply } from '@/lib/core/findings/cannot-tell';
 import { isAppError } from '@/lib/core/errors/errors';
+import { type CannotTell, unclearReply } from '@/lib/core/findings/cannot-tell';
 import type { ActionContext } from '@/lib/runs/action';
 import { readWhole } from '@/lib/table-backups/restore-points/files';
 import { workDir } from '@/lib/table-backups/restore-points/layout';

@@ -7,10 +7,10 @@ import { heldStopStages, releaseStage, stopStages } from '@/lib/cluster/rollout/
 import { holdsMetadata, isLaunched } from '@/lib/core/topology/roles';
 import { userOf, userStages } from '@/lib/operations/deploy/options/stages';
 import { linkStages } from '@/lib/operations/disks/restore-links';
-import { filesStep, keyed, retireStep } from '@/lib/operations/scaling/steps';
 import { refillStages } from '@/lib/operations/rebuild/data-stages';
 import { reinstallStages, unitStages } from '@/lib/operations/rebuild/reinstall-stages';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
+import { filesStep, keyed, retireStep } from '@/lib/operations/scaling/steps';
 import { backupDirectoryStages } from '@/lib/operations/shared/backup-directories';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';

@@ -1,7 +1,7 @@
 // The way back for chunks whose last replica is gone.
 import 'server-only';
-import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 import { MAX_REPAIRED, type ReplicaReport } from '@/lib/operations/replicas/health/types';
+import { removedNodesOf } from '@/lib/operations/scaling/removed-nodes';
 import { db } from '@/lib/platform/db/client';
 import { isFileChunk } from '@/lib/protocols/dolphindb/dfs-path';
 import { newestFirst } from '@/lib/runs/order';

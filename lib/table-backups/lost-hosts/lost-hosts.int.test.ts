@@ -1,13 +1,13 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { freshState } from '@/lib/cluster/observe/fresh';
 import { declaredLostOf } from '@/lib/cluster/records/lost-hosts';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { freshState } from '@/lib/cluster/observe/fresh';
 import { forbids } from '@/lib/core/findings/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { rebuilt } from '@/lib/core/topology/migrations';
-import { requireUnseen } from '@/lib/operations/scaling/presence';
 import { type Operation, review } from '@/lib/operations/operation';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
+import { requireUnseen } from '@/lib/operations/scaling/presence';
 import { db } from '@/lib/platform/db/client';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import type { ActionContext } from '@/lib/runs/action';

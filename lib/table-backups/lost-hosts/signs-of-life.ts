@@ -3,8 +3,8 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
-import { peerFindings, presenceOf } from '@/lib/operations/scaling/presence';
 import { gatherReinstall } from '@/lib/operations/rebuild/reinstall-facts';
+import { peerFindings, presenceOf } from '@/lib/operations/scaling/presence';
 import { stillRunning } from '@/lib/table-backups/controller-recovery/former-nodes';
 
 export type Member = ResolvedCluster['hosts'][number];

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { predates } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { predates } from '@/lib/core/lint/version';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import { formatArgument, settingsFormatOf } from '@/lib/protocols/dolphindb/settings-format';

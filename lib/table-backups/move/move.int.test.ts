@@ -1,9 +1,9 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { handleApi } from '@/lib/api/handle';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Access, fullAccess } from '@/lib/core/access/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { placementsOf } from '@/lib/core/topology/replicas';
-import { handleApi } from '@/lib/api/handle';
 import { createToken } from '@/lib/identity/tokens/tokens';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';

@@ -2,8 +2,8 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { isAppError } from '@/lib/core/errors/errors';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';

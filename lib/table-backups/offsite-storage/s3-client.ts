@@ -6,10 +6,10 @@ import { AwsV4Signer } from 'aws4fetch';
 import type { Dispatcher } from 'undici';
 import { type AppError, isAppError } from '@/lib/core/errors/errors';
 import { NOTE } from '@/lib/core/errors/fixed-notes';
+import { failureText } from '@/lib/core/errors/symptoms';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { outbound } from '@/lib/core/http/outbound';
 import { proxyNote } from '@/lib/core/http/proxy-variable';
-import { sha256 } from '@/lib/core/hashes/sha256';
-import { failureText } from '@/lib/core/errors/symptoms';
 import { damagedPoint } from '@/lib/table-backups/restore-points/manifest';
 import {
   archived,

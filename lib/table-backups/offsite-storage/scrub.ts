@@ -1,6 +1,6 @@
 import 'server-only';
-import { isFuture, latestCredible } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
+import { isFuture, latestCredible } from '@/lib/core/time/clock';
 import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { CheckedFiles } from './checked-files';

@@ -1,5 +1,5 @@
-import { isFuture } from '@/lib/core/time/clock';
 import { isKeptTable } from '@/lib/core/names/restore-names';
+import { isFuture } from '@/lib/core/time/clock';
 import { isUsable } from '@/lib/table-backups/restore-points/retention';
 import { nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
 import { selectedTables } from '@/lib/table-backups/restore-points/selection';

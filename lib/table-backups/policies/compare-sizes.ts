@@ -1,7 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
-import { digestOf } from '@/lib/core/hashes/digest';
 import { groupBy } from '@/lib/core/group-by';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { within } from '@/lib/protocols/dolphindb/deadline';

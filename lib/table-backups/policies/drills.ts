@@ -1,6 +1,6 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/time/clock';
 import type { AppError } from '@/lib/core/errors/errors';
+import { latestCredible } from '@/lib/core/time/clock';
 import { scheduleActor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { BackupPolicy, RestorePoint } from '@/lib/platform/db/generated/client';

@@ -1,9 +1,9 @@
 import 'server-only';
-import { isFuture } from '@/lib/core/time/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
+import { isFuture } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
 import { cursorOf } from '@/lib/table-backups/offsite-storage/folder';

@@ -1,9 +1,9 @@
 import 'server-only';
 import { Gauge, Registry } from 'prom-client';
 import { destroyedIds } from '@/lib/cluster/records/queries';
-import { latestCredible } from '@/lib/core/time/clock';
 import { messageAndRemedy } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
+import { latestCredible } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { offsiteCopy } from '@/lib/table-backups/offsite/copy';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { isFuture } from '@/lib/core/time/clock';
 import type { Text } from '@/lib/core/text';
+import { isFuture } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import {
   type Condition,

@@ -1,8 +1,8 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/time/clock';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
+import { latestCredible } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { isPausing } from '@/lib/protocols/dolphindb/scan-budget';
 import { removeLeftScratch } from '@/lib/table-backups/rehearsal/clean-up';

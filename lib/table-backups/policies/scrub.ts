@@ -1,10 +1,10 @@
 import 'server-only';
 import { destroyedIds } from '@/lib/cluster/records/queries';
-import { isFuture } from '@/lib/core/time/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
+import { isFuture } from '@/lib/core/time/clock';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

@@ -3,9 +3,9 @@ import { storedRehearsal, updateRehearsal } from '@/lib/cluster/compatibility/ch
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { shell } from '@/lib/core/commands/quote';
+import { sha256 } from '@/lib/core/hashes/sha256';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
-import { sha256 } from '@/lib/core/hashes/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';

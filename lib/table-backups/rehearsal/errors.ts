@@ -4,13 +4,13 @@ import {
   describeFailure,
   type Reason,
 } from '@/lib/cluster/compatibility/rehearsal';
+import { AppError, isAppError, toAppError } from '@/lib/core/errors/errors';
+import { isHostFailure } from '@/lib/core/errors/host-failures';
+import { mentionsError } from '@/lib/core/errors/system-errors';
 import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
-import { AppError, isAppError, toAppError } from '@/lib/core/errors/errors';
 import { asked, type Finding } from '@/lib/core/findings/finding';
-import { isHostFailure } from '@/lib/core/errors/host-failures';
 import { finding } from '@/lib/core/findings/make-finding';
-import { mentionsError } from '@/lib/core/errors/system-errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 
 /** Codes and server messages that come from the state of the cluster, not from how this server version behaves. */

@@ -1,5 +1,5 @@
-import { isFuture } from '@/lib/core/time/clock';
 import { intlZone } from '@/lib/core/format/offset-zone';
+import { isFuture } from '@/lib/core/time/clock';
 import { newestPerPeriod } from '@/lib/core/time/periods';
 import { type Damage, whyUnverified } from './evidence';
 import type { DatabaseSummary } from './manifest';

@@ -1,7 +1,7 @@
 import { Cron } from 'croner';
-import { latestCredible } from '@/lib/core/time/clock';
 import { intlZone } from '@/lib/core/format/offset-zone';
 import type { Text } from '@/lib/core/text';
+import { latestCredible } from '@/lib/core/time/clock';
 
 const fieldsOf = (cron: string): string[] => cron.trim().split(/\s+/);
 

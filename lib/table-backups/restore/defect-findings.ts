@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { below } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { below } from '@/lib/core/lint/version';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 
 /** From DolphinDB's release notes. Those of 3.00.3 and 2.00 name no such fix. */

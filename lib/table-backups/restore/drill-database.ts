@@ -1,7 +1,7 @@
 import { closeAfter } from '@/lib/core/async/closing';
-import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { toAppError } from '@/lib/core/errors/errors';
+import { callAndReply } from '@/lib/core/findings/cannot-tell';
 import { isDrillDatabase } from '@/lib/core/names/restore-names';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { ifUntold } from '@/lib/protocols/dolphindb/if-untold';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { latestCredible } from '@/lib/core/time/clock';
 import type { Remedy, Text } from '@/lib/core/text';
+import { latestCredible } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import type { RestorePoint } from '@/lib/platform/db/generated/client';
 import { json } from '@/lib/runs/store';

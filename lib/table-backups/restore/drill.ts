@@ -1,6 +1,6 @@
 import 'server-only';
-import { formatDuration } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatDuration } from '@/lib/core/format/units';
 import { drillDatabase, workspaceIn } from '@/lib/core/names/restore-names';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { harmless } from '@/lib/operations/review/words';

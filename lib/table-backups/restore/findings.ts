@@ -1,6 +1,6 @@
 import { type Finding, forbids } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { isDrillDatabase, isStagingTable } from '@/lib/core/names/restore-names';
 import { counted } from '@/lib/core/text';
 import type { Case } from '@/lib/operations/operation';

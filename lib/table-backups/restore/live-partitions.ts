@@ -1,7 +1,7 @@
 // Which of the selected partitions exist now. A restore replaces those, and only adds the others.
 import type { Finding } from '@/lib/core/findings/finding';
-import { grouped } from '@/lib/core/format/exact';
 import { finding } from '@/lib/core/findings/make-finding';
+import { grouped } from '@/lib/core/format/exact';
 import { counted, type Text } from '@/lib/core/text';
 import type { RestoreFacts } from './facts';
 

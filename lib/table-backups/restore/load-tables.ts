@@ -1,7 +1,7 @@
 import { closeAfter } from '@/lib/core/async/closing';
-import { callAndReply, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors/errors';
+import { callAndReply, cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { originalName } from '@/lib/core/names/restore-names';
 import { counted } from '@/lib/core/text';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';

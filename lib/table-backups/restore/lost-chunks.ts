@@ -1,9 +1,9 @@
 // A table cannot be renamed aside while some of its chunks have no replica.
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { digestOf } from '@/lib/core/hashes/digest';
 import type { Finding } from '@/lib/core/findings/finding';
 import { finding } from '@/lib/core/findings/make-finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import { counted } from '@/lib/core/text';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { correctMetadata } from '@/lib/operations/replicas/repair-actions';

@@ -1,5 +1,5 @@
-import { digestOf } from '@/lib/core/hashes/digest';
 import type { Question } from '@/lib/core/findings/finding';
+import { digestOf } from '@/lib/core/hashes/digest';
 import type { RestoreFacts } from './facts';
 
 /** Binds a confirmation to what a restore replaces. Newer rows void it only if they would be lost. */

@@ -1,8 +1,8 @@
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { below } from '@/lib/core/lint/version';
-import { finding } from '@/lib/core/findings/make-finding';
 import type { Remedy } from '@/lib/core/text';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';

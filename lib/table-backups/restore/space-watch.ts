@@ -1,8 +1,8 @@
 import 'server-only';
 import { setTimeout as delay } from 'node:timers/promises';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type CannotTell, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { AppError, asCannotTell, isAppError } from '@/lib/core/errors/errors';
+import { type CannotTell, isCannotTell } from '@/lib/core/findings/cannot-tell';
 import { formatBytes } from '@/lib/core/format/units';
 import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';

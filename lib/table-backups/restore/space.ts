@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/findings/make-finding';
+import { formatBytes } from '@/lib/core/format/units';
 import type { Placement } from '@/lib/core/topology/replicas';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ClusterNode } from '@/lib/protocols/dolphindb/perf';

@@ -1,5 +1,5 @@
-import type { RoleName } from '@/lib/core/access/roles';
 import { type AnyRequest, paramsIn } from '@/lib/api/request';
+import type { RoleName } from '@/lib/core/access/roles';
 import { fieldsOf } from './probe';
 
 /**

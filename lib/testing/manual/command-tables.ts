@@ -1,9 +1,9 @@
-import type { Locale, Text } from '@/lib/core/text';
 import { type Command, connectionFlags, type Flag, runFlags } from '@/lib/cli/commands/command';
 import { commands } from '@/lib/cli/commands/table';
 import { flagHelp } from '@/lib/cli/help/flag-help';
 import { placeholder } from '@/lib/cli/help/pages';
 import { FLAGS } from '@/lib/cli/usage';
+import type { Locale, Text } from '@/lib/core/text';
 import { code, plain, table } from './markdown';
 
 const WORDS = {

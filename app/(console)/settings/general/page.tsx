@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import { ConfigurationPanel } from '@/components/platform/settings/configuration-panel';
 import { DownloadPanel } from '@/components/platform/settings/download-panel';
 import { PageHeader } from '@/components/ui/panel';
-import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/access/roles';
+import { getT } from '@/lib/core/i18n/locale';
 import { pageUser } from '@/lib/identity/auth/session';
 import { generalSettings } from '@/lib/platform/settings/settings';
 

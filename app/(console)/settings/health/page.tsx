@@ -9,9 +9,9 @@ import { listChannels } from '@/lib/alerts/channels/channels';
 import { ruleTexts } from '@/lib/alerts/checks/present';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { getT } from '@/lib/core/i18n/locale';
-import { shownJobs } from '@/lib/page-data/background-jobs';
 import { pageUser } from '@/lib/identity/auth/session';
 import { ownState } from '@/lib/monitoring/status/own-state';
+import { shownJobs } from '@/lib/page-data/background-jobs';
 import { keyView } from '@/lib/platform/settings/saved-key';
 
 export const metadata: Metadata = { title: 'Deck’s health · Deck 运行状况' };

@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import { HeldPanel } from '@/components/platform/settings/held-panel';
 import { RestoreReport } from '@/components/platform/settings/restore-report';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
-import { heldItems } from '@/lib/deck-recovery/restore/held-items';
 import { getT } from '@/lib/core/i18n/locale';
+import { heldItems } from '@/lib/deck-recovery/restore/held-items';
 import { pageUser } from '@/lib/identity/auth/session';
 import { restoreHold } from '@/lib/platform/settings/restore-hold';
 

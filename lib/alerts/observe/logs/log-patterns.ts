@@ -1,9 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
 import { type Severity, severities } from '@/lib/alerts/severity';
-import { DisplayName } from '@/lib/core/names/display-name';
 import { AppError } from '@/lib/core/errors/errors';
 import { expecting } from '@/lib/core/input/rule';
+import { DisplayName } from '@/lib/core/names/display-name';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

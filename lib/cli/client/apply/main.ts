@@ -1,6 +1,6 @@
+import type { Cluster } from '@/lib/api/requests/clusters';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors/errors';
-import type { Cluster } from '@/lib/api/requests/clusters';
 import { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import { hostsWithLogins } from '../../cluster-file/logins';
 import { UsageError } from '../../usage-error';

@@ -1,8 +1,8 @@
-import type { RequestSummary } from '@/lib/change-control/schemas';
-import type { Environment } from '@/lib/core/names/cluster-environment';
 import type { Page } from '@/lib/api/paging';
 import type { Draft } from '@/lib/api/requests/drafts';
 import type { DryRun, Review } from '@/lib/api/requests/operation-schemas';
+import type { RequestSummary } from '@/lib/change-control/schemas';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import type { Change, Changes } from '@/lib/operations/apply/schemas';
 import { wantedHosts } from '../../cluster-file/logins';
 import type { Context } from '../context';

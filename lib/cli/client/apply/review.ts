@@ -1,11 +1,11 @@
-import { withEnvironment } from '@/lib/core/names/cluster-environment';
-import { quote } from '@/lib/core/commands/quote';
-import { tokenOf } from '@/lib/core/findings/consent';
-import { AppError } from '@/lib/core/errors/errors';
-import { forbids } from '@/lib/core/findings/finding';
-import { isHostFault } from '@/lib/core/errors/host-codes';
-import type { Text } from '@/lib/core/text';
 import type { Review } from '@/lib/api/requests/operation-schemas';
+import { quote } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors/errors';
+import { isHostFault } from '@/lib/core/errors/host-codes';
+import { tokenOf } from '@/lib/core/findings/consent';
+import { forbids } from '@/lib/core/findings/finding';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
+import type { Text } from '@/lib/core/text';
 import { missingFlags } from '../consent';
 import { linesOf } from '../deploy/checks';
 import { EXIT, Failure, failure } from '../failure';

@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors/errors';
-import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { isFixFailure } from '@/lib/core/errors/host-codes';
+import { type Finding, forbids } from '@/lib/core/findings/finding';
 import { LICENCE_CODES } from '@/lib/core/lint/licence-codes';
 import type { SpecCheck } from '@/lib/operations/deploy/file/check';
 import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';

@@ -1,9 +1,9 @@
+import type { Draft } from '@/lib/api/requests/drafts';
 import { NOT_IN_EFFECT } from '@/lib/cluster/revisions/compare';
-import type { Environment } from '@/lib/core/names/cluster-environment';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors/errors';
+import type { Environment } from '@/lib/core/names/cluster-environment';
 import { type Remedy, targetsOf } from '@/lib/core/text';
-import type { Draft } from '@/lib/api/requests/drafts';
 import type { Comparison } from '@/lib/operations/deploy/file/compare';
 import type { Difference } from '@/lib/operations/deploy/file/fields';
 import { operationCommand } from '../../advice/commands';

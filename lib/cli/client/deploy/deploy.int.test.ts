@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { Draft } from '@/lib/api/requests/drafts';
 import { requestedPassword } from '@/lib/cluster/records/console-account';
 import type { RoleName } from '@/lib/core/access/roles';
 import { readSpec } from '@/lib/core/topology/read-spec';
-import type { Draft } from '@/lib/api/requests/drafts';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { exportCluster as exportFile } from '@/lib/operations/deploy/file/export';
 import { db } from '@/lib/platform/db/client';

@@ -1,9 +1,9 @@
-import type { RequestSummary } from '@/lib/change-control/schemas';
-import { deckCommand } from '@/lib/core/commands/deck-command';
-import { AppError } from '@/lib/core/errors/errors';
 import type { Page } from '@/lib/api/paging';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import type { Run } from '@/lib/api/requests/run-schemas';
+import type { RequestSummary } from '@/lib/change-control/schemas';
+import { deckCommand } from '@/lib/core/commands/deck-command';
+import { AppError } from '@/lib/core/errors/errors';
 import { adminPasswordOf, hostsWithLogins } from '../../cluster-file/logins';
 import { UsageError } from '../../usage-error';
 import type { ClientCommand, Context } from '../context';

@@ -1,10 +1,10 @@
 import { dequal } from 'dequal';
+import type { Draft } from '@/lib/api/requests/drafts';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { installationDir } from '@/lib/core/topology/nodes';
 import { installationsOf } from '@/lib/core/topology/render';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import type { Draft } from '@/lib/api/requests/drafts';
 import type { Difference } from '@/lib/operations/deploy/file/fields';
 import type { ClusterFile, FilePolicy } from '@/lib/operations/deploy/file/schema';
 import { PolicyInput, policyProblems } from '@/lib/table-backups/policies/policy-input';

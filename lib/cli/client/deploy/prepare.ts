@@ -1,7 +1,7 @@
+import type { Draft } from '@/lib/api/requests/drafts';
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
 import { withEnvironment } from '@/lib/core/names/cluster-environment';
 import { isStandalone } from '@/lib/core/topology/roles';
-import type { Draft } from '@/lib/api/requests/drafts';
 import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import { hostsWithLogins } from '../../cluster-file/logins';
 import type { Context } from '../context';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Status } from '@/lib/api/requests/status-schemas';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { AppError } from '@/lib/core/errors/errors';
-import type { Status } from '@/lib/api/requests/status-schemas';
 import type { Context } from '../context';
 import { EXIT, Failure, failure } from '../failure';
 import { reasonLines } from '../status';

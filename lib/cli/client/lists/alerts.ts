@@ -1,8 +1,8 @@
 import { severityNames } from '@/lib/alerts/words';
-import { withEnvironment } from '@/lib/core/names/cluster-environment';
-import type { Text } from '@/lib/core/text';
 import type { Alert } from '@/lib/api/requests/alerts';
 import type { Cluster } from '@/lib/api/requests/clusters';
+import { withEnvironment } from '@/lib/core/names/cluster-environment';
+import type { Text } from '@/lib/core/text';
 import type { ClientCommand } from '../context';
 import { EXIT } from '../failure';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';

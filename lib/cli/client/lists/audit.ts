@@ -1,6 +1,6 @@
+import type { AuditEntry } from '@/lib/api/requests/audit';
 import { actorName } from '@/lib/core/format/actor-name';
 import type { Locale, Text } from '@/lib/core/text';
-import type { AuditEntry } from '@/lib/api/requests/audit';
 import { outcomeWords } from '@/lib/platform/audit/outcomes';
 import { auditRemarks } from '@/lib/platform/audit/sentences';
 import type { ClientCommand } from '../context';

@@ -1,7 +1,7 @@
-import { formatBytes } from '@/lib/core/format/units';
-import type { Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import type { RestorePoint } from '@/lib/api/requests/table-backups';
+import { formatBytes } from '@/lib/core/format/units';
+import type { Text } from '@/lib/core/text';
 import type { ClientCommand } from '../context';
 import { readOpen } from '../still-open';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';

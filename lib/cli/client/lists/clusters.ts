@@ -1,7 +1,7 @@
-import { environmentWords } from '@/lib/core/names/cluster-environment';
-import { ago } from '@/lib/core/format/when';
-import type { Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/api/requests/clusters';
+import { ago } from '@/lib/core/format/when';
+import { environmentWords } from '@/lib/core/names/cluster-environment';
+import type { Text } from '@/lib/core/text';
 import { isCriticalRisk, severityOf } from '@/lib/health/groups';
 import { configWords } from '@/lib/health/words';
 import { arrangeFleet } from '@/lib/monitoring/overview/fleet';

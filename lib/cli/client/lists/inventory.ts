@@ -1,7 +1,7 @@
-import { formatBytes } from '@/lib/core/format/units';
-import type { Text } from '@/lib/core/text';
 import type { Host } from '@/lib/api/requests/hosts';
 import type { Package } from '@/lib/api/requests/packages';
+import { formatBytes } from '@/lib/core/format/units';
+import type { Text } from '@/lib/core/text';
 import type { ClientCommand } from '../context';
 import { listCommand, STATE, timeOf } from './list';
 

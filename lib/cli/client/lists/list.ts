@@ -1,6 +1,6 @@
+import type { Cluster } from '@/lib/api/requests/clusters';
 import { zoned } from '@/lib/core/format/zones';
 import type { Text } from '@/lib/core/text';
-import type { Cluster } from '@/lib/api/requests/clusters';
 import type { Api } from '../api';
 import type { ClientCommand } from '../context';
 import { countOf } from '../count-flag';

@@ -1,6 +1,6 @@
+import type { Run, RunSummary } from '@/lib/api/requests/run-schemas';
 import { actorName } from '@/lib/core/format/actor-name';
 import { formatDuration } from '@/lib/core/format/units';
-import type { Run, RunSummary } from '@/lib/api/requests/run-schemas';
 import { durationOf } from '@/lib/runs/duration';
 import { leftOutName, runNames, stepNames, warningName } from '@/lib/runs/status-names';
 import type { ClientCommand } from '../context';

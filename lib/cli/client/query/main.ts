@@ -1,6 +1,6 @@
+import type { Problem } from '@/lib/api/schemas';
 import { AppError } from '@/lib/core/errors/errors';
 import type { Text } from '@/lib/core/text';
-import type { Problem } from '@/lib/api/schemas';
 import type { Cell } from '@/lib/protocols/dolphindb/value';
 import { asTable } from '@/lib/workspace/query/as-table';
 import type { ScriptHead } from '@/lib/workspace/query/one-script';

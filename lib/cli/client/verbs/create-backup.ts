@@ -1,10 +1,10 @@
+import type { Cluster } from '@/lib/api/requests/clusters';
+import type { Review } from '@/lib/api/requests/operation-schemas';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { forbids } from '@/lib/core/findings/finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
-import type { Cluster } from '@/lib/api/requests/clusters';
-import type { Review } from '@/lib/api/requests/operation-schemas';
 import { UsageError } from '../../usage-error';
 import type { ClientCommand, Context } from '../context';
 import { EXIT, Failure } from '../failure';

@@ -1,7 +1,7 @@
-import { show } from '@/lib/core/show';
-import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import type { Cluster } from '@/lib/api/requests/clusters';
 import type { Status } from '@/lib/api/requests/status-schemas';
+import { show } from '@/lib/core/show';
+import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
 import { Failure } from '../failure';

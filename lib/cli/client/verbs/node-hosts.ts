@@ -1,11 +1,12 @@
 // The hosts that a command puts nodes on.
+
+import { hostAddress } from '@/lib/api/names/select';
+import type { Cluster } from '@/lib/api/requests/clusters';
+import type { Scaling } from '@/lib/api/requests/scaling';
 import { isAppError } from '@/lib/core/errors/errors';
 import { show } from '@/lib/core/show';
 import { type Claims, noClaims } from '@/lib/core/topology/claims';
 import type { HostSpec } from '@/lib/core/topology/spec';
-import { hostAddress } from '@/lib/api/names/select';
-import type { Cluster } from '@/lib/api/requests/clusters';
-import type { Scaling } from '@/lib/api/requests/scaling';
 import { targetsOf } from '@/lib/operations/scaling/node-addresses';
 import { requireCapability } from '@/lib/state/refusals/layout';
 import { hostKeyFlags, loginFlags } from '../../commands/clusters';

@@ -1,7 +1,7 @@
+import type { Cluster } from '@/lib/api/requests/clusters';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
-import type { Cluster } from '@/lib/api/requests/clusters';
 import type { RestoreInput } from '@/lib/table-backups/restore/input';
 import { UsageError } from '../../usage-error';
 import type { ClientCommand, Context } from '../context';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
+import type { Cluster } from '@/lib/api/requests/clusters';
 import { show } from '@/lib/core/show';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
-import type { Cluster } from '@/lib/api/requests/clusters';
 import { versionName } from '@/lib/inventory/packages/name';
 import { recommendMethod } from '@/lib/operations/upgrade/recommend';
 import { UpgradeMethod } from '@/lib/operations/upgrade/schemas';

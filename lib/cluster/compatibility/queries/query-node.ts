@@ -1,5 +1,5 @@
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { isAppError } from '@/lib/core/errors/errors';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { capabilityOf } from '@/lib/protocols/dolphindb/capabilities';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { version } from '@/lib/protocols/dolphindb/nodes';

@@ -8,8 +8,13 @@ import { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
 import { closeAfter } from '@/lib/core/async/closing';
 import { untilAborted } from '@/lib/core/async/until-aborted';
+import {
+  describeFailedReader,
+  describeTest,
+  failuresIn,
+  type ReaderTest,
+} from '@/lib/core/dolphindb/readers';
 import { AppError } from '@/lib/core/errors/errors';
-import { describeFailedReader, describeTest, failuresIn, type ReaderTest } from '@/lib/core/dolphindb/readers';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { testedVersion } from '@/lib/protocols/dolphindb/reader-gate';

@@ -1,8 +1,6 @@
 // Runs the comparisons, and counts a failure only if nothing but the reader can explain it.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
-import { toAppError } from '@/lib/core/errors/errors';
 import {
   failuresIn,
   gatedReaders,
@@ -10,6 +8,8 @@ import {
   type ReaderResult,
   readerNames,
 } from '@/lib/core/dolphindb/readers';
+import { toAppError } from '@/lib/core/errors/errors';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { holdsData } from '@/lib/core/topology/roles';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { scratchChunks } from '@/lib/protocols/dolphindb/known-answers';

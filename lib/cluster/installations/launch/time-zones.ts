@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 
 /** A node, or a host whose nodes have yet to start, with its UTC offset or the reason why that is unknown. */
 export interface NodeZone {

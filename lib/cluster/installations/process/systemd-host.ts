@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote } from '@/lib/core/commands/quote';
-import { type LaunchedRole, launchedRoleOf } from '@/lib/core/topology/roles';
 import { PLAIN_USER } from '@/lib/core/names/user-names';
+import { type LaunchedRole, launchedRoleOf } from '@/lib/core/topology/roles';
 import { pathsOf } from '../paths';
 import { belongingTo, findNode, hostProcessesCommand, parseScan, pathsCommand } from './process-scan';
 import { type ClusterData, guardsCommand, isGuarded } from './systemd-guard';

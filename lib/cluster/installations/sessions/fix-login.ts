@@ -3,8 +3,8 @@ import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-acc
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError } from '@/lib/core/errors/errors';
 import { forgetRejection } from '@/lib/core/access/login-guard';
+import { AppError } from '@/lib/core/errors/errors';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { clusterAccessChanged } from '@/lib/inventory/hosts/access-changes';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';

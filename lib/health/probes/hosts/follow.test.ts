@@ -7,7 +7,9 @@ import { Follower } from './follow';
 vi.mock('@/lib/monitoring/outages/outages', () => ({ outagesOf: async () => [] }));
 vi.mock('@/lib/monitoring/last-known/planned-stops', () => ({ expectations: vi.fn() }));
 vi.mock('@/lib/monitoring/status/hub', () => ({ statusHub: vi.fn() }));
-vi.mock('@/lib/operations/scaling/unfinished-change', () => ({ findUnfinishedChange: async () => undefined }));
+vi.mock('@/lib/operations/scaling/unfinished-change', () => ({
+  findUnfinishedChange: async () => undefined,
+}));
 vi.mock('@/lib/operations/replicas/health/job', () => ({ checkAfterChange: async () => true }));
 vi.mock('../removed-nodes', () => ({ dormantControllers: () => new Map() }));
 vi.mock('../rounds', () => ({ probeAgain: vi.fn() }));

@@ -1,18 +1,18 @@
 // Between the rounds, checks what a change in a cluster's status has put in doubt. A quiet cluster costs nothing.
 import 'server-only';
-import { groupBy } from '@/lib/core/group-by';
 import { isNoResponse } from '@/lib/core/errors/host-failures';
+import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { holdsData } from '@/lib/core/topology/roles';
+import { expectations } from '@/lib/monitoring/last-known/planned-stops';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { type Sightings, sightingsOf } from '@/lib/monitoring/probes/sightings';
-import { expectations } from '@/lib/monitoring/last-known/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import type { ClusterPoller } from '@/lib/monitoring/status/poller';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
-import { findUnfinishedChange } from '@/lib/operations/scaling/unfinished-change';
 import { checkAfterChange } from '@/lib/operations/replicas/health/job';
+import { findUnfinishedChange } from '@/lib/operations/scaling/unfinished-change';
 import { dormantControllers, isAnyRunning } from '../removed-nodes';
 import { probeAgain } from '../rounds';
 import { nodesInDoubt, testLinks } from './links';

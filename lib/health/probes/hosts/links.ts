@@ -1,7 +1,7 @@
 // Asks the hosts about the nodes that Deck or the leader has lost sight of.
 import 'server-only';
-import type { NodeArgs } from '@/lib/cluster/records/node';
 import { askPeer } from '@/lib/cluster/observe/peers';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 import { groupBy } from '@/lib/core/group-by';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { type Links, sightingsOf } from '@/lib/monitoring/probes/sightings';

@@ -10,12 +10,12 @@ import { type HostBoot, probeNote, saveProbeNote } from '@/lib/cluster/records/p
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { closeAfter } from '@/lib/core/async/closing';
 import { rememberingSilence } from '@/lib/core/async/silence';
-import { credible } from '@/lib/core/time/clock';
 import { BOOT_COMMAND, parseBoot } from '@/lib/core/commands/boot-time';
 import { foreignAddressIn, foreignCommand } from '@/lib/core/commands/foreign-address';
 import { shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors/errors';
 import { groupBy } from '@/lib/core/group-by';
+import { credible } from '@/lib/core/time/clock';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { storeFailure } from '@/lib/inventory/hosts/check-hosts';
 import { hostPool, sharedConnection } from '@/lib/inventory/hosts/connections';

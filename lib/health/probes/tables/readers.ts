@@ -8,8 +8,8 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { type AppError, isAppError } from '@/lib/core/errors/errors';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { saysNothing } from '@/lib/safety/data-check/read-tables';
 

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { processesOf } from '@/e2e/support/hosts';
 import { readDataState } from '@/lib/cluster/backup-files/data-state';
+import { freshState } from '@/lib/cluster/observe/fresh';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { freshState } from '@/lib/cluster/observe/fresh';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as observed from '@/lib/monitoring/last-known/observed';
 import { operate } from '@/lib/operations/start-stop/operation';

@@ -1,7 +1,7 @@
 import { PresenceFilter } from 'ldapts';
+import { roleNames } from '@/lib/core/access/roles';
 import { findingOf } from '@/lib/core/errors/errors';
 import { finding } from '@/lib/core/findings/make-finding';
-import { roleNames } from '@/lib/core/access/roles';
 import { show } from '@/lib/core/show';
 import { mappingsFor } from '../mapping';
 import { type TestReport, tryStep } from '../report';

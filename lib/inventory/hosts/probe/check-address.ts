@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { isIp, isLoopback } from '@/lib/core/lint/addresses';
 import { finding } from '@/lib/core/findings/make-finding';
+import { isIp, isLoopback } from '@/lib/core/lint/addresses';
 import type { HostFacts } from './facts-schema';
 import type { PlannedUse } from './planned-use';
 

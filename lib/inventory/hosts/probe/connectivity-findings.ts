@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import type { ClockSample } from './clock';
 import { clockAdvice } from './clock-advice';

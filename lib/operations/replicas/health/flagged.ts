@@ -1,6 +1,7 @@
 // What a replica check still reports when it cannot compare the lists of chunks.
-import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
+
 import { toAppError } from '@/lib/core/errors/errors';
+import { cannotTellOf } from '@/lib/core/findings/cannot-tell';
 import { type FlaggedChunk, flaggedChunks } from '@/lib/protocols/dolphindb/flagged-replicas';
 import { isOfFailedReader } from '@/lib/protocols/dolphindb/reader-gate';
 import { budgeted } from '@/lib/protocols/dolphindb/scan-budget';

@@ -1,10 +1,10 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { CLOCK_LIMIT_MS } from '@/lib/core/time/clock';
 import { isAppError } from '@/lib/core/errors/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
+import { CLOCK_LIMIT_MS } from '@/lib/core/time/clock';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { isPausing, pauseOf } from '@/lib/protocols/dolphindb/scan-budget';

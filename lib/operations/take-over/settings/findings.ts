@@ -1,8 +1,8 @@
 // What the review says about the settings and files of containers that Deck recreates. Pure.
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/findings/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/findings/make-finding';
+import { groupBy } from '@/lib/core/group-by';
 import { isMountable } from '@/lib/core/topology/mountable';
 import { type FoundCluster, imageOf, type NamedInstallation, type SeenHost } from '../clusters';
 import { configuredPaths } from '../recreation-spec';

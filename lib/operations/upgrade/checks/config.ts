@@ -1,7 +1,7 @@
 import { inDoubt } from '@/lib/core/findings/cannot-tell-findings';
 import { type Finding, forbids } from '@/lib/core/findings/finding';
-import { lintCluster } from '@/lib/core/lint/lint';
 import { addedFindings } from '@/lib/core/findings/merge-findings';
+import { lintCluster } from '@/lib/core/lint/lint';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';

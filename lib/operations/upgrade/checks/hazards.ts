@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/findings/finding';
+import { finding } from '@/lib/core/findings/make-finding';
 import { hasShutdownBug, isLanCluster, shutdownBugFixedIn } from '@/lib/core/lint/shutdown-bug';
 import { compareVersions } from '@/lib/core/lint/version';
-import { finding } from '@/lib/core/findings/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { versionLine } from '@/lib/inventory/packages/name';

@@ -1,7 +1,7 @@
 import { inPlaceNote } from '@/lib/cluster/installations/links';
 import type { Finding } from '@/lib/core/findings/finding';
-import { sameVersion } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { sameVersion } from '@/lib/core/lint/version';
 import { versionName } from '@/lib/inventory/packages/name';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { spaceChecks } from './space';

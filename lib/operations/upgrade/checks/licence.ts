@@ -1,8 +1,8 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
-import { above } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { above } from '@/lib/core/lint/version';
 import { counted } from '@/lib/core/text';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/time/licence-days';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './question';
 

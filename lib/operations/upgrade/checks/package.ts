@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/findings/finding';
-import { compareVersions, predates } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/findings/make-finding';
+import { compareVersions, predates } from '@/lib/core/lint/version';
 import { buildFits, JIT_IN_ABI_SINCE, versionName } from '@/lib/inventory/packages/name';
 import { type Compatibility, compatibilityOf, ratedPart } from './compatibility';
 import type { UpgradeFacts } from './facts';

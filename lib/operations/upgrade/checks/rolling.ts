@@ -1,8 +1,8 @@
 import { cannotTellGateFindings } from '@/lib/cluster/rollout/gate-findings';
 import type { Finding } from '@/lib/core/findings/finding';
-import { hasMajority } from '@/lib/core/topology/majority';
 import { finding } from '@/lib/core/findings/make-finding';
 import { counted } from '@/lib/core/text';
+import { hasMajority } from '@/lib/core/topology/majority';
 import { nodesOn } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { compatibilityOf, isSameRelease, ratedPart } from './compatibility';

@@ -1,6 +1,7 @@
 // Tells open pages which subjects have changed. A write to the database announces itself.
-import { singleton } from '@/lib/core/singleton';
+
 import { type Change, merged, type Subject, subjects } from '@/lib/core/changes/subjects';
+import { singleton } from '@/lib/core/singleton';
 import type { Prisma } from '../generated/client';
 import type { Rows, Tables } from './tables';
 

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { isInJob } from '@/lib/core/scheduler/faults';
 import { subjects } from '@/lib/core/changes/subjects';
+import { isInJob } from '@/lib/core/scheduler/faults';
 import { Prisma } from '../generated/client';
 import { announce, announceRows } from './announce';
 import { addRead } from './reads';

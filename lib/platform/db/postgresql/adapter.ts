@@ -1,7 +1,7 @@
 import 'server-only';
 import type { SqlDriverAdapter, SqlQuery, Transaction } from '@prisma/driver-adapter-utils';
-import { databaseProblem, databaseUnreachable } from '@/lib/core/errors/errors';
 import { currentLease } from '@/lib/core/access/lease';
+import { databaseProblem, databaseUnreachable } from '@/lib/core/errors/errors';
 import { WRITE_LOCK } from '@/server/database/postgresql.mjs';
 import type { Connections } from '../changes/writes';
 import { ANNOUNCE_WRITE, OUTSIDE_VERSION } from './outside-writes';

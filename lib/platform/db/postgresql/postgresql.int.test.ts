@@ -2,11 +2,11 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { auditPage } from '@/lib/audit-search/entries';
 import { getRevision } from '@/lib/cluster/revisions/history';
+import { setLease } from '@/lib/core/access/lease';
 import { toAppError } from '@/lib/core/errors/errors';
 import { publicError } from '@/lib/core/http/http';
-import { setLease } from '@/lib/core/access/lease';
-import { auditPage } from '@/lib/audit-search/entries';
 import { countTry } from '@/lib/identity/auth/throttle';
 import { deleteCredential } from '@/lib/inventory/hosts/credentials';
 import { AuditFilter } from '@/lib/platform/audit/queries';

@@ -3,8 +3,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { configView } from '@/lib/cluster/revisions/view';
 import { configure } from '@/lib/operations/configure/operation';
-import { nodes as setup } from '@/lib/operations/scaling/operation';
 import { review } from '@/lib/operations/operation';
+import { nodes as setup } from '@/lib/operations/scaling/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { upgrade } from '@/lib/operations/upgrade/operation';
 import { rollback } from '@/lib/operations/upgrade/rollback';

@@ -3,9 +3,9 @@ import { BackupsTable } from '@/components/operations/metadata-backup/backups-ta
 import { SchedulePanel } from '@/components/operations/metadata-backup/schedule-panel';
 import { TakeBackup } from '@/components/operations/metadata-backup/take-backup';
 import { EmptyState, Panel } from '@/components/ui/panel';
+import { hasRole } from '@/lib/core/access/roles';
 import { formatBytes } from '@/lib/core/format/units';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/access/roles';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { usableHosts } from '@/lib/inventory/hosts/visible';

@@ -3,11 +3,11 @@ import { ConfigProvider } from '@/components/operations/configure/config-provide
 import { ReviewDialog } from '@/components/operations/configure/review-dialog';
 import { SubTabs } from '@/components/operations/configure/sub-tabs';
 import { Notice } from '@/components/ui/notice';
-import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/access/roles';
+import { getT } from '@/lib/core/i18n/locale';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
-import { navigation } from '@/lib/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
+import { navigation } from '@/lib/search/navigation';
 import type { ClusterLayoutProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 

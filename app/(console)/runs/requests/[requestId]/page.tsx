@@ -14,9 +14,9 @@ import { approverControl } from '@/lib/change-control/approvers';
 import { requestHold } from '@/lib/change-control/hold';
 import { clusterOfRequest, getRequest } from '@/lib/change-control/queries';
 import { openStates } from '@/lib/change-control/store';
+import { hasRole } from '@/lib/core/access/roles';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import { hasRole } from '@/lib/core/access/roles';
 import { actorOf, pageUser } from '@/lib/identity/auth/session';
 
 export const metadata: Metadata = { title: 'Request · 申请' };

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { PoliciesPanel } from '@/components/table-backups/backup/policies-panel';
 import { ProtectionPanel } from '@/components/table-backups/backup/protection-panel';
-import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/access/roles';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { pageUser } from '@/lib/identity/auth/session';
 import { protectionView } from '@/lib/table-backups/policies/view';
 import { clusterOr404 } from '../../cluster';

@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { SetupEditor } from '@/components/operations/scaling/setup-editor';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { hasRole } from '@/lib/core/access/roles';
 import { publicError } from '@/lib/core/http/http';
 import { defaultRemedies, withRemedies } from '@/lib/core/remedies/remedies';
-import { hasRole } from '@/lib/core/access/roles';
 import { CHANGE_CODES } from '@/lib/core/topology/change-nodes-findings';
 import { pageUser } from '@/lib/identity/auth/session';
 import { nodesOfRevision } from '@/lib/operations/scaling/restore-revision';
