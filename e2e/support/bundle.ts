@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { root } from './server.ts';
@@ -16,10 +16,8 @@ export function bundled(entry: string): Promise<string> {
 }
 
 async function bundle(entry: string): Promise<string> {
-  const cache = path.join(root, 'node_modules/.cache');
-  mkdirSync(cache, { recursive: true });
-  // The command line expects the checkout three folders up.
-  const outdir = mkdtempSync(path.join(cache, 'program-'));
+  // The command line expects the checkout two folders up.
+  const outdir = mkdtempSync(path.join(root, 'node_modules/.program-'));
   process.once('exit', () => rmSync(outdir, { recursive: true, force: true }));
   await build({
     entryPoints: [path.join(root, entry)],

@@ -1,6 +1,6 @@
 import { handleApi } from '@/lib/api/handle';
 
-// lib/api/routes.ts lists the routes. Every method goes there, so that every error has the same shape.
+// lib/api/requests.ts lists the routes. Every method goes there, so that every error has the same shape.
 export const GET = handleApi;
 export const POST = handleApi;
 export const PUT = handleApi;
