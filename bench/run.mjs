@@ -97,10 +97,14 @@ if (installShippedNode())
 // Every Deck that a benchmark starts inherits this runtime.
 const runtime = findShippedNode() ?? process.execPath;
 
+// The processes that run in a baseline inherit this.
+const OLDER_PATHS = new URL('./older-paths.mjs', import.meta.url).href;
+
 /** Runs the benchmarks that share one kind of sandbox. Returns the exit code. */
 function run(hosts, env, own) {
   // The react-server condition is what makes `server-only` importable outside Next.
-  const node = [runtime, '--conditions=react-server', '--import', 'tsx', 'bench/main.ts', ...own];
+  const flags = ['--conditions=react-server', '--import', 'tsx', '--import', OLDER_PATHS];
+  const node = [runtime, ...flags, 'bench/main.ts', ...own];
   const sandbox = hosts > 0 ? ['bash', 'e2e/sandbox/sandbox.sh', 'with', String(hosts), '--'] : [];
   const [command, ...args] = [...sandbox, ...node];
   const child = spawn(command, args, {
