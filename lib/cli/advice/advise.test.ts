@@ -121,11 +121,11 @@ describe('printed commands', () => {
         .map(({ file }) => file)
         .sort(),
     ).toEqual([
-      'core/commands/deck-command.ts',
       // It shortens a command that the builder has made.
       'cli/advice/shortest.ts',
       // It shows a wait's risk, so it is that wait's review.
       'cli/client/waits.ts',
+      'core/commands/deck-command.ts',
     ]);
   });
 
