@@ -31,20 +31,20 @@ const wrong = (file: string, form: FormCase['form'], rows: [string, string, RegE
   }));
 
 export const cases: FormCase[] = [
-  ...wrong('nodes/sites-dialog.tsx', <SitesDialog {...nodeDialog} selected={[]} />, [
+  ...wrong('scaling/sites-dialog.tsx', <SitesDialog {...nodeDialog} selected={[]} />, [
     ['Port of datanode1', 'abc', /whole number from 1 to 65535/],
     ['Port of datanode1', '0x2300', /whole number from 1 to 65535/],
     ['Port of datanode1', '', /whole number from 1 to 65535/],
     ['Port of datanode1', '8801', /is used by agent1/],
     ['Address for nodes', '10.0.0.999', /greater than 255/],
   ]),
-  ...wrong('nodes/add-nodes-dialog.tsx', <AddNodesDialog {...nodeDialog} />, [
+  ...wrong('scaling/add-nodes-dialog.tsx', <AddNodesDialog {...nodeDialog} />, [
     ['Nodes per host', '21', /from 1 to 20/],
     ['Alias of node 1', 'datanode1', /already used/],
     ['Port of node 1', '8812.5', /whole number/],
     ['Memory of node 1, in GB', '0x10', /as a number/],
   ]),
-  ...wrong('nodes/add-host-dialog.tsx', <AddHostDialog {...nodeDialog} />, [
+  ...wrong('scaling/add-host-dialog.tsx', <AddHostDialog {...nodeDialog} />, [
     ['Data nodes', '', /from 0 to 20/],
   ]),
   ...wrong(
