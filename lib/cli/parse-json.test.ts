@@ -26,3 +26,19 @@ test.each([
 test('endless brackets get an ordinary error', () => {
   expect(() => parseJson('a.json', '['.repeat(500_000))).toThrow('too many nested brackets');
 });
+
+test.each([
+  ['{\n"password": "Hidden-1",\n}', /:2: .*comma/],
+  ['{\n"add": [\n1,\n\n]}', /:3: .*comma/],
+  ['{\n"password": "Hidden-1" // why\n}', /:2: .*comment/],
+  ['{\r"a": 1\r"password": "Hidden-1"}', /:3: .*comma/],
+  ['{\n\n"password": Hidden-1}', /:3: .*double quotes/],
+  ["{\n'password': 'Hidden-1'}", /:2: .*double quotes/],
+  ['{\n"password": "C:\\Hidden-1"}', /:2: .*backslash/],
+  ['{\n"password"："Hidden-1"}', /:2: .*full-width/],
+  ['{\n"password": "Hidden-1"\n', /:2: .*ends/],
+  ['', /:1: .*empty/],
+])('the error about %j does not show the password', (json, message) => {
+  expect(() => parseJson('a.json', json)).toThrow(message);
+  expect(() => parseJson('a.json', json)).not.toThrow('Hidden');
+});
