@@ -1,5 +1,6 @@
 import 'server-only';
 import { posix } from 'node:path';
+import pMap from 'p-map';
 import { measureParts, totalBytes } from '@/lib/cluster/backup-files/measure';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
@@ -27,6 +28,8 @@ import { followMoveLinks, mountsIn } from './move-links';
 import { type Handed, handedOf } from './transfer-directories';
 
 const WEIGH_MS = 60_000;
+/** Each holds a channel of the connection that the review's other checks and Health share. */
+const WALKS_AT_ONCE = 4;
 
 /** A node that moves to another host with its directories. */
 export interface Move {
@@ -265,8 +268,9 @@ function spaceFindings(disks: Disk[]): Finding[] {
 
 /** Measures the data of each move and checks that it fits on the target host. */
 export async function weigh(moves: Move[]): Promise<{ moves: Move[]; findings: Finding[] }> {
-  const checks = await Promise.all(
-    moves.map(async (move): Promise<Weighed> => {
+  const checks = await pMap(
+    moves,
+    async (move): Promise<Weighed> => {
       const findings = pathFindings(move);
       if (findings.length > 0) return { move, findings, disks: [] };
       return weighOne(move).catch((caught: unknown) => ({
@@ -274,7 +278,8 @@ export async function weigh(moves: Move[]): Promise<{ moves: Move[]; findings: F
         findings: [{ ...findingOf(caught), alias: move.alias }],
         disks: [],
       }));
-    }),
+    },
+    { concurrency: WALKS_AT_ONCE },
   );
   return {
     moves: checks.map(({ move }) => move),
