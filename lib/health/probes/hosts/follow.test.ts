@@ -51,6 +51,7 @@ test('the nodes that a run restarts start a round only after the run', async () 
 test('during a run, another node starts a round when it fails and when it returns', async () => {
   await isProbed({}, ['a']);
   expect(await isProbed({ b: { health: 'stopped', since: 2 } }, ['a'])).toBe(true);
-  expect(await isProbed({ b: { health: 'running', since: 3 } }, ['a'])).toBe(true);
-  expect(await isProbed({ b: { hidden: true } }, ['a'])).toBe(true);
+  expect(await isProbed({ b: { health: 'starting', since: 3 } }, ['a'])).toBe(true);
+  expect(await isProbed({ b: { health: 'running', since: 4 } }, ['a'])).toBe(true);
+  expect(await isProbed({ b: { health: 'isolated', since: 5 } }, ['a'])).toBe(true);
 });

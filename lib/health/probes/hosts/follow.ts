@@ -136,7 +136,7 @@ export class Follower {
     const troubles = [...hosts].flatMap(([id, { error, emptied }]) =>
       error || emptied ? `${id} ${error}` : [],
     );
-    const faulty = nodes.filter((node) => node.hidden || down.includes(node));
+    const faulty = nodes.filter((node) => node.hidden || node.health !== 'running');
     const basis = `${troubles} ${this.beforeRun} ${digestOf(faulty)}`;
     const isBroken =
       down.some(({ alias }) => readiness.get(alias)?.problem || this.sightings.failedStarts.has(alias)) ||
