@@ -17,7 +17,7 @@ const empty = finding.error('NOTE-EMPTY', {
 
 /** Leaves a notice for anyone who signs in to one of the cluster's hosts. */
 export const note: Operation<z.infer<typeof Input>, undefined> = {
-  kind: 'note',
+  kind: 'leave-note',
   policy: { effect: 'none', resumeAfter: ['none'] },
   help: { summary: leave, notes: '`text` replaces any earlier note.' },
   example: { text: 'Back at noon' },
