@@ -1,4 +1,4 @@
-// npm test: runs from a fresh clone, and ends with one line, `N passed, N failed`. See docs/dev/testing.md.
+// npm test: runs from a fresh clone, and ends with one line, `N passed, N failed`. See check/README.md.
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';

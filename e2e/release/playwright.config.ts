@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import journeys from '../../playwright.config.ts';
 
-/** Tests the release on sandbox hosts, on demand. See docs/dev/testing.md for the command. */
+/** Tests the release on sandbox hosts, on demand. See README.md for the command. */
 export default defineConfig({
   ...journeys,
   testDir: '.',
