@@ -6,7 +6,7 @@ import {
   saveClusterNodesConfigs,
 } from './cluster-config';
 import { isDdbError } from './errors';
-import { clusterPerf } from './perf';
+import { type ClusterNode, clusterPerf } from './perf';
 import type { DdbSession } from './session';
 
 const SAVE_MS = 20_000;
@@ -78,12 +78,10 @@ export async function saveNodeRows(
 ): Promise<string[] | undefined> {
   const rows = await getClusterNodesCfg(session);
   const wanted = changedRows(rows, change);
-  // Saving an edit of a list that only looks empty would remove all nodes.
-  if (
-    rows.length === 0 &&
-    wanted.length > 0 &&
-    (await clusterPerf(session)).some(({ role, online }) => role === 'agent' && online)
-  )
+  // Saving an edit of a list that only looks empty would remove all nodes. A new agent is online before it has a row.
+  const wouldLoseRow = ({ role, online, alias }: ClusterNode): boolean =>
+    role === 'agent' && online && !wanted.some((row) => aliasIn(row) === alias);
+  if (rows.length === 0 && wanted.length > 0 && (await clusterPerf(session)).some(wouldLoseRow))
     throw unreadableReply('getClusterNodesCfg', 'no nodes, although agents are online');
   if (!same(rows, wanted)) await saveClusterNodes(session, wanted, { timeoutMs: SAVE_MS });
   const now = await getClusterNodesCfg(session);
