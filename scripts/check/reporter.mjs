@@ -1,5 +1,5 @@
-// For vitest and Playwright. Writes a JSON line for each failure and each finished file at once, so that an aborted run
-// hides no failure.
+// For vitest and Playwright. Writes a JSON line for each failure and each finished file at once. Their own JSON reporters
+// write only at the end, so a batch that the time budget cuts off would count as skipped, and hide its failures from CI.
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
