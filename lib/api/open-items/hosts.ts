@@ -111,7 +111,7 @@ export const remains: Source = async (cluster) => {
   const left = await remainsOf(cluster.id);
   if (!left || (left.state === 'deleted' && left.aside.length === 0)) return [];
   const back = left.mayRevert
-    ? runWay({ en: 'Bring it back', zh: '恢复集群' }, cluster, requestFor('destroy-revert'))
+    ? runWay({ en: 'Bring it back', zh: '撤销销毁' }, cluster, requestFor('destroy-revert'))
     : [];
   const [message, onward] =
     left.state === 'partial'

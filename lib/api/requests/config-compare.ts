@@ -72,7 +72,7 @@ export const configCompare = {
     path: '/clusters/{clusterId}/config/compare',
     tag: 'Configuration',
     summary: 'Compare the parameters, versions and plugins with those of another cluster',
-    description: 'Addresses, aliases and line order are no differences. Secrets are masked for every role.',
+    description: 'Addresses, aliases and line order are ignored. Secrets are masked for every role.',
     role: 'viewer',
     subjects: ['config', 'runs'],
     input: Source,
