@@ -20,7 +20,7 @@ async function beforeChange(
   if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
   throw new AppError('CHANGE-LOCKED', {
     en: `Deck blocked this action because it would change ${which.en} immediately, with no plan to review first. That cluster’s rules forbid such actions during a change freeze or when changes need a second user’s approval.`,
-    zh: `该操作会不经审核立即修改${which.zh}，已被 Deck 阻止。该集群处于变更冻结期或启用了双人审批时，不允许此类操作。`,
+    zh: `该操作会不经预览立即修改${which.zh}，已被 Deck 阻止。该集群处于变更冻结期或启用了双人审批时，不允许此类操作。`,
     remedy: {
       en: 'An administrator can allow immediate changes to the cluster for one hour: open the cluster’s Maintenance → Change control page, and click “Unlock for one hour”. If the cluster needs approval, a second user must approve the unlock.',
       zh: '管理员可以在集群的“运维 → 变更管控”中点击“解锁一小时”，临时允许此类操作。若已启用双人审批，解锁也需要另一位用户批准。',

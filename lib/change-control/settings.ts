@@ -109,7 +109,7 @@ const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<Set
   async unlock(tx, input) {
     const unlocked = {
       en: 'For one hour after the approval, users can run Query scripts, change DolphinDB accounts, close sessions and fix hosts without a review.',
-      zh: '批准后的一小时内，用户无需审核即可执行查询脚本、修改 DolphinDB 账户、关闭会话和修复主机。',
+      zh: '批准后的一小时内，用户无需预览即可执行查询脚本、修改 DolphinDB 账户、关闭会话和修复主机。',
     };
     return {
       title: { en: 'Unlock direct changes for one hour', zh: '解锁直接变更一小时' },

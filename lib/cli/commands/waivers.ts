@@ -27,7 +27,7 @@ export const waiverCommands: Command[] = [
     summary: { en: 'Waive a check that cannot tell', zh: '豁免一项无法判断的检查' },
     description: {
       en: 'Reviews and waits then continue when Deck cannot read the server’s answer to this check. The waiver holds for the cluster’s current DolphinDB version. It never covers a reported fault, a timeout or an unreachable node. It needs an administrator’s token.',
-      zh: '豁免后，若 Deck 无法解析服务端对此项检查的应答，审核和等待仍会继续。豁免仅对集群当前的 DolphinDB 版本有效，不涵盖服务端报告的故障、超时和节点不可达。需要管理员令牌。',
+      zh: '豁免后，若 Deck 无法解析服务端对此项检查的应答，预览和等待仍会继续。豁免仅对集群当前的 DolphinDB 版本有效，不涵盖服务端报告的故障、超时和节点不可达。需要管理员令牌。',
     },
     positionals: [CLUSTER, CHECK],
     flags: ['interactive', 'yes', 'wait', 'timeout', 'note'],
