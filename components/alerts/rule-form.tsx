@@ -46,8 +46,8 @@ export function RuleForm({ rule, done }: { rule: Rule; done: () => void }) {
         required
         {...form.field('forS')}
         help={{
-          en: 'The problem must last this long without a break before Deck raises the alert.',
-          zh: '问题连续存在达到该时长后，Deck 才会产生告警。',
+          en: 'The problem must last this long before Deck raises the alert. A short recovery only delays it.',
+          zh: '问题持续达到该时长后，Deck 才会产生告警。短暂恢复只会推迟告警。',
         }}
       />
       <NumberField

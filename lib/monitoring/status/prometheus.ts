@@ -104,7 +104,7 @@ function addCluster(
   set('dolphindb_cluster_picture_age_seconds', 'Age of the cluster status.', (Date.now() - status.at) / 1000);
   set('dolphindb_cluster_open_alerts', 'Open alerts.', openAlerts);
   if (status.quorum) {
-    set('dolphindb_cluster_quorum_alive', 'Raft members that respond.', status.quorum.alive);
+    set('dolphindb_cluster_quorum_alive', 'Raft members up and reachable.', status.quorum.alive);
     set('dolphindb_cluster_quorum_members', 'Total Raft members.', status.quorum.total);
   }
   const days = licenceDaysLeft(firstExpiry(status.licenceExpires, older, status.nodes).last, new Date());
