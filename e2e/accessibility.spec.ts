@@ -77,6 +77,8 @@ test.describe('read-only browser tests', () => {
       if (action.startsWith('Create')) {
         await page.getByLabel('Cluster name').fill('by keyboard');
         await page.keyboard.press('Tab');
+        await expect(page.getByRole('combobox', { name: 'Environment' })).toBeFocused();
+        await page.keyboard.press('Tab');
         await page.keyboard.press('Space');
         await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
         await tabTo(page, action);
